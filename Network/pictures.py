@@ -124,7 +124,7 @@ class Reader:
     def expect_holding(self, year: str, country: str, kilowatt_hours: str) -> None:
         row = self.section("Your lots").get_by_role("row").filter(has_text=f"{country}, {year}")
         expect(row.locator("th, td")).to_contain_text(
-            [re.compile(f"^{text}$") for text in (f"{country}, {year} Declared", kilowatt_hours)]
+            [re.compile(f"^{text}$") for text in (f"{country}, {year} Reviewed", kilowatt_hours)]
         )
 
 
@@ -159,7 +159,7 @@ def transfer(reader: Reader) -> None:
     reader.photograph("transfer", form.get_by_role("button").first, reader.title)
 
     reader.click("Preview the transfer")
-    reader.see("DREC101-2024-1..300")
+    reader.see("DREC105-2024-1..300")
     reader.click("Yes, transfer 300 kWh")
     reader.see("Transferred 300 kWh to Blue Lake Foods")
 
@@ -181,7 +181,7 @@ def redeem(reader: Reader) -> None:
     }
     reader.fill(reader.section("Redeem certificates"), values)
     reader.click("Preview the statement")
-    reader.see("DREC101-2024-1..200", "cannot be undone")
+    reader.see("DREC105-2024-1..200", "cannot be undone")
     reader.photograph("redeem", reader.main.locator("section").last, reader.title)
     reader.click("Yes, redeem 200 kWh")
     reader.see("Redeemed 200 kWh for Blue Lake Foods")
@@ -195,16 +195,28 @@ def redeem(reader: Reader) -> None:
 
 
 def verify(reader: Reader) -> None:
-    reader.click("DREC101-2024-1..200")
+    reader.click("DREC105-2024-1..200")
     reader.see("Redeemed. They cannot be sold or claimed again.")
     history = reader.section("Their history")
     steps = quoted("Generated, Issued, Transferred, Redeemed").split(", ")
     expect(history.get_by_role("listitem")).to_contain_text(steps)
+    expect(reader.section("Who vouched, and for what")).to_contain_text(quoted("Clear View Audits"))
     reader.photograph("certificate", history, reader.title)
 
     reader.click("Verify in this browser")
     reader.see("The proof holds", "Its hash")
     reader.photograph("verify", reader.main.locator("dl code").last, reader.main.get_by_role("status"))
+
+
+def review(reader: Reader) -> None:
+    reader.log_in("as an auditor", "auditor", "Clear View Audits")
+    reader.open("Reviews")
+    reader.click("Approve 1 device")
+    reader.see("8,100", "0 of 4")
+    reader.fill(reader.main.locator("#decision"), {"Reason": quoted("No papers")})
+    reader.click("Decline what is not approved")
+    reader.click("Yes, decline")
+    expect(reader.main).to_contain_text("The papers are declined.")
 
 
 def main() -> None:
@@ -233,7 +245,7 @@ def main() -> None:
         page = browser.new_page(viewport={"width": WIDTH, "height": 800})
         page.set_default_timeout(1000 * TIMEOUT)
         reader = Reader(page, output, pictures)
-        for part in (get_certificates, transfer, redeem, verify):
+        for part in (get_certificates, transfer, redeem, verify, review):
             part(reader)
     print(f"The tutorial works. Its pictures are in {pictures}.")
 

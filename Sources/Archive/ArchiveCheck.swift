@@ -6,11 +6,16 @@ import Wire
 
 /// Derives an archive's tables again from its log, and trusts only the genesis file.
 package struct ArchiveCheck {
+    /// The hash of `views.sql` in release 0.10.0.
+    private static let viewsWithoutRecalls: String =
+        "f85add5ec18caf6be793e871474892e56858ac9cb1d3eb32d4297dd1b654fc13"
+
     package let manifest: Manifest
     /// The time of the last entry in the tables.
     package private(set) var time: Timestamp?
     private let folder: ArchiveFolder
     private let demands: ProofCheck.Demands
+    private var knowsRecalls: Bool = true
     private var frontier: LogFrontier = LogFrontier()
 
     /// - Parameter progress: gets the numbers of checked entries and of all.
@@ -56,10 +61,14 @@ package struct ArchiveCheck {
     }
 
     /// An added file or a changed view would give other results just as a changed row does.
-    private func checkOtherFiles() throws {
-        for (name, bytes) in ArchiveFolder.queries
-        where try folder.bytes(folder.path(name)) != bytes {
-            throw ArchiveFault("\(folder.path(name)) was changed")
+    private mutating func checkOtherFiles() throws {
+        for (name, bytes) in ArchiveFolder.queries {
+            let found: [UInt8] = try folder.bytes(folder.path(name))
+            if name == "views.sql", Digest.sha256(found).hex == Self.viewsWithoutRecalls {
+                knowsRecalls = false
+            } else if found != bytes {
+                throw ArchiveFault("\(folder.path(name)) was changed")
+            }
         }
         let listed: Set<String> = Set(manifest.files.map(\.path))
         for table in Table.all.map(\.name) {
@@ -84,6 +93,9 @@ package struct ArchiveCheck {
         for index in 0..<manifest.logSize {
             let entry: ArchiveEntry = try nextEntry()
             time = Timestamp(entry.receipt.time)
+            if !knowsRecalls, case .recall = entry.body.action {
+                throw ArchiveFault("\(folder.path("views.sql")) hides recalls: export again")
+            }
             if !batch.takes(block: entry.receipt.height, time: Timestamp(entry.receipt.time)) {
                 files += try batch.finish().map(\.file)
                 batch = try Batch(first: index, in: folder, .compare)

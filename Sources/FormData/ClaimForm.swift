@@ -153,6 +153,14 @@ package struct ClaimForm {
             }
             claim.record.request.policy = policy
         }
+        if let word = values.filled("minGrade") {
+            guard let grade = ClaimGrade(rawValue: word) else {
+                throw Invalid("minGrade", Phrase("Choose one of the options."))
+            }
+            claim.record.request.policy.minGrade = grade
+        } else if !values.all("minGrade").isEmpty, uploads["policyFile"] == nil {
+            claim.record.request.policy.minGrade = nil
+        }
     }
 }
 

@@ -35,6 +35,8 @@ package enum LedgerLimits {
     package static let validitySeconds: UInt64 = 24 * 3_600
     package static let nonceWindow: UInt64 = 1_024
     package static let capacityWatts: ClosedRange<UInt64> = 1...250_000
+    /// Arrays are often larger than their inverters, but not twice as large.
+    package static let panelWatts: UInt64 = 2 * capacityWatts.upperBound
     /// Disjoint intervals that a device's reads may cover in one month: the five-minute windows of
     /// 31 days, each with a gap before the next, and some more.
     package static let intervalsPerDeviceMonth = 9_000

@@ -28,13 +28,9 @@ extension MarketListing {
 
     package var badges: HTML {
         let badges: [HTML] = [
-            offer == nil ? .empty : .status(tr("Attested"), .good, icon: .check),
-            devices.areReviewed
-                ? .status(tr("Independently reviewed"), .good, icon: .check)
-                : offer == nil ? .status(tr("Not yet reviewed"), .neutral) : .empty,
-            seller.oversight.review == nil ? .empty : .status(tr("Verified company"), .good),
-            devices.areOnGrid
-                ? .empty : .status(tr("Off-grid devices"), .neutral),
+            "\(grades.reversed().map(\.badge))",
+            seller.oversight.review == nil ? .empty : .status(tr("Company papers checked"), .good),
+            devices.hasOffGrid ? .status(tr("Off-grid devices"), .neutral) : .empty,
             devices.hasEstimates ? .status(tr("Estimated from payments"), .waiting) : .empty,
         ]
         return .row("\(badges)")
@@ -49,7 +45,7 @@ extension MarketListing {
 
     /// The ways to buy, each with its amount and the price.
     package var options: [(isForward: Bool, html: HTML)] {
-        let years: String = available.keys.sorted().map { String($0) }.joined(separator: ", ")
+        let years: String = available.vintages.map { String($0) }.joined(separator: ", ")
         let now: HTML =
             tr("<b>{energy}</b> now", ["energy": HTML.supply(kilowattHours)])
             + .small(HTML(years))
@@ -79,9 +75,11 @@ extension MarketListing {
         let goals: [HTML] = (page?.presentation.goals ?? []).sorted().map {
             .status($0.shortName, .neutral)
         }
-        let years: [String] = offer == nil ? [] : available.keys.map { String($0) }
+        let years: [String] = offer == nil ? [] : available.vintages.map { String($0) }
         let place: String = ([countryNames] + years).joined(separator: ", ")
-        let users: String = devices.origins.offTakers.map(\.label).sorted().joined(separator: ", ")
+        let users: String = devices.origins.offTakers.filter { $0 != .notStated }.map(\.label)
+            .sorted().joined(separator: ", ")
+        let facts: String = [place, users].filter { !$0.isEmpty }.joined(separator: " · ")
         let title: HTML = .link(
             page?.path ?? "/offers/\(number.rawValue)",
             page.map { HTML(user: $0.presentation.name) } ?? sellerName)
@@ -93,7 +91,7 @@ extension MarketListing {
         ].filter { !$0.isEmpty }
         return """
             <article class="listing" id="p\(number.rawValue)">\(cover(isSmall: true))
-            <div><h2>\(title)</h2><small>\(place) · \(users) · \(sellerName)</small></div>
+            <div><h2>\(title)</h2><small>\(facts) · \(sellerName)</small></div>
             \(badges)\(HTML.prose(excerpt))\(HTML.row("\(goals)"))
             \(HTML.small(notes.joined(by: " · ")))\(footer)</article>
 
@@ -108,6 +106,15 @@ extension MarketListing.Page {
             <img class="cover" src="\(path(ofPhoto: photo) + (isSmall ? "&small=true" : ""))" \
             alt="\(text)" loading="lazy">
             """
+    }
+}
+
+extension ProtoGrade {
+    fileprivate var badge: HTML {
+        let text: HTML = """
+            <span title="\(explanation.localized)">\(tr("Grade: {grade}", ["grade": phrase]))</span>
+            """
+        return self > .declared ? .status(text, .good, icon: .check) : .status(text, .neutral)
     }
 }
 

@@ -43,7 +43,19 @@ package struct MarketSearch {
                 "since", "\($0)", tr("Commissioned in {year} or later", ["year": "\($0)"]),
                 isOn: true)
         }
+        // Only older links have this filter, which the grade has replaced.
+        let reviewed: HTML =
+            query.isReviewed
+            ? .check("reviewed", "true", tr("Independently reviewed"), isOn: true) : .empty
         return .check("grid", "true", tr("On the grid"), isOn: query.isOnGrid) + (since ?? .empty)
+            + reviewed
+    }
+
+    private var grade: HTML {
+        let options: [HTML] = HTML.options(
+            ProtoGrade.options(or: Phrase("Any").localized),
+            selected: query.origin.parameters["minGrade"] ?? "")
+        return "<select name=\"minGrade\" aria-label=\"\(tr("Minimum grade"))\">\(options)</select>"
     }
 
     package var form: HTML {
@@ -52,10 +64,8 @@ package struct MarketSearch {
             checks("region", tr("Region"), \.regions, label: \.label),
             checks("offTaker", tr("Off-taker"), \.offTakers, label: \.label),
             checks("vintage", tr("Year generated"), \.vintages, more: forward) { String($0) },
-            .checks(
-                "reviewed", tr("Devices"),
-                [("true", Phrase("Independently reviewed").localized, query.isReviewed)],
-                more: criteria),
+            .checks("minGrade", tr("Minimum grade"), [], more: grade),
+            .checks("grid", tr("Devices"), [], more: criteria),
         ]
         let further: [HTML] = [
             checks("country", tr("Countries"), \.countries) { Language.current.country("\($0)") },

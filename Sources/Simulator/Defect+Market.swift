@@ -35,6 +35,12 @@ extension Defect {
             Defect.change(.routePolicy, &leaves) { (value: inout ProtoRoutePolicy) in
                 value.floor *= 2
             }
+        case .unapprovedEnergy:
+            Defect.change(.project, &leaves) { (value: inout ProtoProjectValue) in
+                value.grade = .reviewed
+            }
+        case .wrongDebt:
+            Defect.change(.recall, &leaves) { (value: inout ProtoRecallValue) in value.owed += 1 }
         case .lostSale: leaves.removeAll { $0.key.kind == .sale }
         default: for leaf in leaves { change(&leaves, given: leaf) }
         }

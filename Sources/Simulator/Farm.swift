@@ -7,15 +7,7 @@ import Wire
 /// A farm that sells through escrow while its device is suspended and reinstated, and a household
 /// that changes its takeover key (L39 to L44). Each step waits until the previous one is final.
 struct Farm {
-    private struct Submission {
-        let action: Action
-        /// The first key's account acts, unless `account` names another key.
-        let signers: [String]
-        var account: String?
-        var reads: [ReadRow] = []
-        /// False if it races with another one or breaks a rule.
-        var isValid: Bool = true
-    }
+    private typealias Submission = ClientScript.Submission
 
     private static let setupSteps: UInt64 = 2
     private static let roundSteps: UInt64 = 4
@@ -24,7 +16,7 @@ struct Farm {
     private static let firstDay: UInt64 = 1_609_459_200
 
     private var step: UInt64 = 0
-    private var pending: [(id: Digest, bytes: Data)] = []
+    private(set) var script: ClientScript = ClientScript()
     private var sale: UInt64 = 0
     /// The number of takeovers, which is in the names of the household's keys.
     private var generation: Int = 0
@@ -32,27 +24,14 @@ struct Farm {
     private var round: UInt64 { (step - Farm.setupSteps) / Farm.roundSteps }
     private var household: String { "household \(generation)" }
 
-    func open(isFinal: (Digest) -> Bool) -> [Data] {
-        pending.filter { !isFinal($0.id) }.map(\.bytes)
-    }
-
     /// Returns the next step's transactions, or those that the node has not finalised yet.
     mutating func nextTransactions(_ view: Governor.View, pen: inout Pen) throws -> [Data] {
-        let missing: [Data] = open { view.place($0) != nil }
+        let missing: [Data] = script.open { view.place($0) != nil }
         guard missing.isEmpty else { return missing }
-        let entry: UInt64 = pending.first.flatMap { view.place($0.id) }?.index.rawValue ?? 0
-        let next: [Submission] = try submissions(after: entry, view, network: pen.network)
+        let next: [Submission] = try submissions(
+            after: script.entries(view).first ?? 0, view, network: pen.network)
         step += 1
-        pending = []
-        return try next.map { one in
-            let bytes: Data = pen.sign(
-                one.action, as: try account(one.account ?? one.signers[0], view), by: one.signers,
-                reads: one.reads)
-            if one.isValid {
-                pending.append((try Transaction(decoding: bytes, network: pen.network).id, bytes))
-            }
-            return bytes
-        }
+        return try script.sign(next, view, pen: &pen)
     }
 
     /// - Parameter entry: the log index of the previous step's first transaction.
@@ -100,11 +79,6 @@ struct Farm {
         .with { ($0.publicKey, $0.roles) = (key(name), KeyRoles.all.rawValue) }
     }
 
-    private func account(_ name: String, _ view: Governor.View) throws -> UInt64 {
-        try view.state.message(ProtoKeyValue.self, for: .key(World.key(name).publicKey))?.account
-            ?? 0
-    }
-
     private func registration(_ name: String, _ network: Digest) -> Submission {
         let action: Action = .registerAccount(
             .with {
@@ -121,7 +95,7 @@ struct Farm {
     private func keyChange(to key: Data, by name: String, _ view: Governor.View) throws
         -> Submission
     {
-        let subject: UInt64 = try account(household, view)
+        let subject: UInt64 = try view.account(household)
         return Submission(
             action: .replaceTakeoverKey(.with { ($0.account, $0.key) = (subject, key) }),
             signers: [name])
@@ -172,20 +146,20 @@ struct Farm {
 
     private func request(_ view: Governor.View) throws -> Submission {
         let action: ProtoCommitDocument = try .with {
-            ($0.kind, $0.readers) = (.request, [try account("farm", view)])
+            ($0.kind, $0.readers) = (.request, [try view.account("farm")])
             $0.commitment = Data(Digest.sha256(Array("terms \(round)".utf8)).bytes)
         }
         return Submission(action: .commitDocument(action), signers: ["retailer"])
     }
 
     private func escrow(for request: UInt64, _ view: Governor.View) throws -> Submission {
-        let farm: UInt64 = try account("farm", view)
+        let farm: UInt64 = try view.account("farm")
         let leaf: StateLeaf? = try view.state.first(
             atOrAfter: StateKey(.defaultProject, farm, 0),
             upTo: StateKey(.defaultProject, farm, .max))
         let project: UInt64 = try ProtoReferenceValue(serializedBytes: leaf?.value ?? Data()).number
         var action: ProtoOpenSale = ProtoOpenSale()
-        (action.request, action.buyer) = (request, try account("retailer", view))
+        (action.request, action.buyer) = (request, try view.account("retailer"))
         action.payBy = Farm.beginning + 30 * 86_400
         for first: UInt64 in [10 * round + 1, 10 * round + 6] {
             action.ranges.append(

@@ -79,6 +79,8 @@ package enum Defect: String, CaseIterable, Sendable {
     case undelivered = "S19"
     case energyWhileSuspended = "S20"
     case earlyTakeoverKey = "S21"
+    case unapprovedEnergy = "S22"
+    case wrongDebt = "S23"
     case noProgress = "L1"
     case lostTransaction = "L2"
     case chatter = "L3"

@@ -82,7 +82,7 @@ extension School {
         try expect(.registerDevices(.with { $0.devices = [roof] }), by: "school", view)
     }
 
-    private static func registration(
+    static func registration(
         _ name: String, _ kind: ProtoAccountKind
     ) -> ProtoRegisterAccount {
         .with {

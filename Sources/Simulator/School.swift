@@ -88,8 +88,7 @@ struct School {
     }
 
     func account(_ name: String, _ view: Governor.View) throws -> UInt64 {
-        let key = StateKey.key(World.key(name).publicKey)
-        return try view.state.message(ProtoKeyValue.self, for: key)?.account ?? 0
+        try view.account(name)
     }
 
     // MARK: A month

@@ -150,8 +150,14 @@ final class SimulatedDisk: FinalChain {
     }
 
     func forget(through position: Position) {
-        let newest = records.map(\.position).max()
-        records.removeAll { $0.position <= position && $0.position != newest }
+        // Like the real store. A block whose vote a crash has lost says nothing about the votes.
+        func isCertificate(_ record: ReplicaRecord) -> Bool {
+            if case .consensus(.certificate) = record { true } else { false }
+        }
+        let newest = records.filter(isCertificate).map(\.position).max()
+        records.removeAll {
+            $0.position <= position && !(isCertificate($0) && $0.position == newest)
+        }
     }
 
     /// Puts an old copy of the vote file in the place of the newest.

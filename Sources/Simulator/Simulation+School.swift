@@ -34,20 +34,20 @@ extension Simulation {
         guard let index = numbers.pick(honest) else { return }
         for bytes in try school.nextTransactions(view(of: index)) { try submit(bytes) }
         guard school.isPrepared, let other = numbers.pick(honest) else { return }
-        // Both sign with the same key of the initiative, so they share its nonces.
-        for bytes in try farm.nextTransactions(view(of: other), pen: &school.pen) {
-            try submit(bytes)
-        }
+        // All sign with the same key of the initiative, so they share its nonces.
+        var next: [Data] = try farm.nextTransactions(view(of: other), pen: &school.pen)
+        next += try fraudster.nextTransactions(view(of: other), pen: &school.pen)
+        for bytes in next { try submit(bytes) }
     }
 
     /// What every node has to accept, and is not final.
     var openTransactions: [Data] {
         let isFinal: (Digest) -> Bool = { self.auditor.isFinal($0) }
         return workload.open(isFinal: isFinal) + school.open(isFinal: isFinal)
-            + farm.open(isFinal: isFinal)
+            + farm.script.open(isFinal: isFinal) + fraudster.script.open(isFinal: isFinal)
     }
 
-    /// S13 to S21, whenever a block is new.
+    /// S13 to S23, whenever a block is new.
     func examineMarket(_ index: Int) {
         guard scenario.sells, auditor.height(of: index) == auditor.greatestHeight else { return }
         var leaves = nodes[index].disk.state.leaves

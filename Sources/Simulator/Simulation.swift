@@ -25,6 +25,7 @@ package final class Simulation {
     var governor: Governor
     var school: School
     var farm: Farm = Farm()
+    var fraudster: Fraudster = Fraudster()
     var traveller = Traveller()
     /// How often clients have handed each transaction in.
     var handovers: [Digest: Int] = [:]

@@ -39,6 +39,10 @@ struct World {
         var parameters = GenesisDocument.newParameters
         // Small blocks, so that full ones happen.
         parameters.blockSignatures = scenario.blockSignatures
+        if scenario.sells {
+            parameters = parameters.forProduction(from: Timestamp(1))
+            parameters.accountAllowanceWh = Fraudster.allowanceWattHours
+        }
         genesis = GenesisDocument(
             name: "simulation", founded: Timestamp(1_514_764_800),
             initiative: GenesisDocument.Organisation(

@@ -38,7 +38,7 @@ extension LineageReplay {
                     commissioned: min(Timestamp(leaf.details.commissioned), .maximum),
                     kind: name(leaf.details.kind.rawValue, DeviceRevision.kinds),
                     offTaker: name(leaf.details.offTaker.rawValue, DeviceRevision.offTakers),
-                    isOnGrid: leaf.details.grid == .captive || leaf.details.grid == .exportAllowed,
+                    isOnGrid: leaf.details.isOnGrid,
                     isDerived: leaf.details.source == .paymentEvent))
         }
         if let missing = wanted.subtracting(statement.revisions.map(\.device.rawValue)).min() {

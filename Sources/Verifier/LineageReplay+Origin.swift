@@ -52,12 +52,14 @@ extension LineageReplay {
         }
     }
 
-    /// The proof of an account or a device is of the sixth version only if it has a field of it.
+    /// The proof of an account or a device is of version 6 or 9 only if it has a field of it.
     func requireVersionOfOrigin() throws(ProofFailure) {
-        guard leaves.version == .sixth, !entries.values.contains(where: { $0.version == .sixth })
+        let version: ProofFile.Version = leaves.version
+        guard [.sixth, .ninth].contains(version), statement.subject.partVersion != version,
+            !entries.values.contains(where: { $0.version == version })
         else { return }
         for key in leaves.ids(of: .device)
-        where try leaves.peek(ProtoDeviceValue.self, key)?.needsSixthVersion == true {
+        where try leaves.peek(ProtoDeviceValue.self, key)?.proofVersion == version {
             return
         }
         throw ProofFailure(.lineage, "an older version of the format can express all of this")

@@ -24,7 +24,7 @@ extension ProofFile {
         case seventh
         /// The parts of a claim's report, and nothing else.
         case eighth
-        /// Recorded claims, grades, waiting rows, mints by other accounts, and recalls.
+        /// Recorded claims, grades, waiting rows, mints by other accounts, recalls, and panels.
         case ninth
 
         package static func < (left: Version, right: Version) -> Bool {
@@ -38,7 +38,15 @@ extension ProofFile {
 extension ProtoTransactionBody {
     /// The first version of the format that knows all of it; nil for what is in no proof.
     package var proofVersion: ProofFile.Version? {
-        actionVersion.map { hasSixthVersionField ? .sixth : $0 }
+        actionVersion.map { statesPanels ? .ninth : hasSixthVersionField ? .sixth : $0 }
+    }
+
+    private var statesPanels: Bool {
+        switch action {
+        case .registerDevices(let action): action.devices.contains { $0.details.panelWatts > 0 }
+        case .updateDevice(let action): action.details.panelWatts > 0
+        default: false
+        }
     }
 
     private var hasSixthVersionField: Bool {
@@ -184,23 +192,25 @@ extension ProtoEvent {
     }
 }
 
-/// A value of the state that gained fields in the sixth version of the format.
+/// A value of the state that gained fields in later versions of the format.
 package protocol ExtendedLeaf {
-    var needsSixthVersion: Bool { get }
+    /// The first version that knows all of it.
+    var proofVersion: ProofFile.Version { get }
 }
 
 extension ProtoDeviceValue: ExtendedLeaf {
-    package var needsSixthVersion: Bool {
-        countsFrom > 0 || predecessor > 0 || buyer > 0 || successor > 0
+    package var proofVersion: ProofFile.Version {
+        guard details.panelWatts == 0 else { return .ninth }
+        return countsFrom > 0 || predecessor > 0 || buyer > 0 || successor > 0 ? .sixth : .first
     }
 }
 
 extension ProtoFrozenValue: ExtendedLeaf {
-    package var needsSixthVersion: Bool { awaited }
+    package var proofVersion: ProofFile.Version { awaited ? .sixth : .first }
 }
 
 extension ProtoVerificationValue: ExtendedLeaf {
-    package var needsSixthVersion: Bool {
-        !awaited.isEmpty || !correctedRows.isEmpty || !vintages.isEmpty
+    package var proofVersion: ProofFile.Version {
+        awaited.isEmpty && correctedRows.isEmpty && vintages.isEmpty ? .first : .sixth
     }
 }

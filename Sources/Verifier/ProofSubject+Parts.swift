@@ -10,7 +10,8 @@ extension ProofSubject {
     package var isPart: Bool { partVersion != nil }
 
     func isKnown(to version: ProofFile.Version) -> Bool {
-        if version == .ninth, hasEnergy { return true }
+        if case .account = self { return version < .eighth }
+        if version == .ninth { return true }
         return partVersion == (version < .eighth ? nil : version)
     }
 

@@ -31,6 +31,7 @@ enum ProofWords {
         case .gridWithExport: "grid with export"
         case .lantern: "lantern"
         case .other: "other"
+        case .notStated: "not stated"
         default: "unknown"
         }
     }

@@ -169,7 +169,7 @@ struct ProvenLeaves {
         guard let value = try? Value(canonical: bytes, limit: 64 * 1_024) else {
             throw ProofFailure(.state, "a leaf (\(key.kind.name)) is not in canonical form")
         }
-        guard version >= .sixth || (value as? any ExtendedLeaf)?.needsSixthVersion != true else {
+        guard version >= (value as? any ExtendedLeaf)?.proofVersion ?? .first else {
             throw ProofFailure(
                 .state, "a leaf (\(key.kind.name)) has fields unknown to this format")
         }

@@ -207,6 +207,9 @@ package nonisolated enum ProtoDeviceKind: SwiftProtobuf.Enum, Swift.CaseIterable
   case gridWithExport // = 8
   case lantern // = 9
   case other // = 10
+
+  /// from rules 9 on, as in the next three enumerations
+  case notStated // = 11
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -226,6 +229,7 @@ package nonisolated enum ProtoDeviceKind: SwiftProtobuf.Enum, Swift.CaseIterable
     case 8: self = .gridWithExport
     case 9: self = .lantern
     case 10: self = .other
+    case 11: self = .notStated
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -243,6 +247,7 @@ package nonisolated enum ProtoDeviceKind: SwiftProtobuf.Enum, Swift.CaseIterable
     case .gridWithExport: return 8
     case .lantern: return 9
     case .other: return 10
+    case .notStated: return 11
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -260,6 +265,7 @@ package nonisolated enum ProtoDeviceKind: SwiftProtobuf.Enum, Swift.CaseIterable
     .gridWithExport,
     .lantern,
     .other,
+    .notStated,
   ]
 
 }
@@ -270,6 +276,7 @@ package nonisolated enum ProtoGridConnection: SwiftProtobuf.Enum, Swift.CaseIter
   case offGrid // = 1
   case captive // = 2
   case exportAllowed // = 3
+  case notStated // = 4
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -282,6 +289,7 @@ package nonisolated enum ProtoGridConnection: SwiftProtobuf.Enum, Swift.CaseIter
     case 1: self = .offGrid
     case 2: self = .captive
     case 3: self = .exportAllowed
+    case 4: self = .notStated
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -292,6 +300,7 @@ package nonisolated enum ProtoGridConnection: SwiftProtobuf.Enum, Swift.CaseIter
     case .offGrid: return 1
     case .captive: return 2
     case .exportAllowed: return 3
+    case .notStated: return 4
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -302,6 +311,7 @@ package nonisolated enum ProtoGridConnection: SwiftProtobuf.Enum, Swift.CaseIter
     .offGrid,
     .captive,
     .exportAllowed,
+    .notStated,
   ]
 
 }
@@ -319,6 +329,7 @@ package nonisolated enum ProtoOffTaker: SwiftProtobuf.Enum, Swift.CaseIterable {
   case agriculture // = 8
   case utility // = 9
   case community // = 10
+  case notStated // = 11
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -338,6 +349,7 @@ package nonisolated enum ProtoOffTaker: SwiftProtobuf.Enum, Swift.CaseIterable {
     case 8: self = .agriculture
     case 9: self = .utility
     case 10: self = .community
+    case 11: self = .notStated
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -355,6 +367,7 @@ package nonisolated enum ProtoOffTaker: SwiftProtobuf.Enum, Swift.CaseIterable {
     case .agriculture: return 8
     case .utility: return 9
     case .community: return 10
+    case .notStated: return 11
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -372,6 +385,7 @@ package nonisolated enum ProtoOffTaker: SwiftProtobuf.Enum, Swift.CaseIterable {
     .agriculture,
     .utility,
     .community,
+    .notStated,
   ]
 
 }
@@ -385,6 +399,7 @@ package nonisolated enum ProtoDataSource: SwiftProtobuf.Enum, Swift.CaseIterable
   case chargeController // = 4
   case manual // = 5
   case paymentEvent // = 6
+  case notStated // = 7
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -400,6 +415,7 @@ package nonisolated enum ProtoDataSource: SwiftProtobuf.Enum, Swift.CaseIterable
     case 4: self = .chargeController
     case 5: self = .manual
     case 6: self = .paymentEvent
+    case 7: self = .notStated
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -413,6 +429,7 @@ package nonisolated enum ProtoDataSource: SwiftProtobuf.Enum, Swift.CaseIterable
     case .chargeController: return 4
     case .manual: return 5
     case .paymentEvent: return 6
+    case .notStated: return 7
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -426,6 +443,7 @@ package nonisolated enum ProtoDataSource: SwiftProtobuf.Enum, Swift.CaseIterable
     .chargeController,
     .manual,
     .paymentEvent,
+    .notStated,
   ]
 
 }
@@ -2158,6 +2176,9 @@ package nonisolated struct ProtoDeviceDetails: Sendable {
 
   package var profileRoot: Data = Data()
 
+  /// rules 9: the panels' peak power, or 0 if it is not stated
+  package var panelWatts: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2214,29 +2235,35 @@ package nonisolated struct ProtoRegisterDevices: Sendable {
   package init() {}
 }
 
-package nonisolated struct ProtoUpdateDevice: Sendable {
+package nonisolated struct ProtoUpdateDevice: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var device: UInt64 = 0
+  package var device: UInt64 {
+    get {_storage._device}
+    set {_uniqueStorage()._device = newValue}
+  }
 
-  package var effective: UInt64 = 0
+  package var effective: UInt64 {
+    get {_storage._effective}
+    set {_uniqueStorage()._effective = newValue}
+  }
 
   package var details: ProtoDeviceDetails {
-    get {_details ?? ProtoDeviceDetails()}
-    set {_details = newValue}
+    get {_storage._details ?? ProtoDeviceDetails()}
+    set {_uniqueStorage()._details = newValue}
   }
   /// Returns true if `details` has been explicitly set.
-  package var hasDetails: Bool {self._details != nil}
+  package var hasDetails: Bool {_storage._details != nil}
   /// Clears the value of `details`. Subsequent reads from it will return its default value.
-  package mutating func clearDetails() {self._details = nil}
+  package mutating func clearDetails() {_uniqueStorage()._details = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _details: ProtoDeviceDetails? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 package nonisolated struct ProtoCloseDevice: Sendable {
@@ -3348,19 +3375,19 @@ nonisolated extension ProtoAccountKind: SwiftProtobuf._ProtoNameProviding {
 }
 
 nonisolated extension ProtoDeviceKind: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DEVICE_KIND_UNSPECIFIED\0\u{1}DEVICE_KIND_SOLAR_HOME_SYSTEM\0\u{1}DEVICE_KIND_MINI_GRID\0\u{1}DEVICE_KIND_MICRO_GRID\0\u{1}DEVICE_KIND_IRRIGATION_PUMP\0\u{1}DEVICE_KIND_STAND_ALONE_BATTERY\0\u{1}DEVICE_KIND_ROOFTOP\0\u{1}DEVICE_KIND_BEHIND_THE_METER\0\u{1}DEVICE_KIND_GRID_WITH_EXPORT\0\u{1}DEVICE_KIND_LANTERN\0\u{1}DEVICE_KIND_OTHER\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DEVICE_KIND_UNSPECIFIED\0\u{1}DEVICE_KIND_SOLAR_HOME_SYSTEM\0\u{1}DEVICE_KIND_MINI_GRID\0\u{1}DEVICE_KIND_MICRO_GRID\0\u{1}DEVICE_KIND_IRRIGATION_PUMP\0\u{1}DEVICE_KIND_STAND_ALONE_BATTERY\0\u{1}DEVICE_KIND_ROOFTOP\0\u{1}DEVICE_KIND_BEHIND_THE_METER\0\u{1}DEVICE_KIND_GRID_WITH_EXPORT\0\u{1}DEVICE_KIND_LANTERN\0\u{1}DEVICE_KIND_OTHER\0\u{1}DEVICE_KIND_NOT_STATED\0")
 }
 
 nonisolated extension ProtoGridConnection: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0GRID_CONNECTION_UNSPECIFIED\0\u{1}GRID_CONNECTION_OFF_GRID\0\u{1}GRID_CONNECTION_CAPTIVE\0\u{1}GRID_CONNECTION_EXPORT_ALLOWED\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0GRID_CONNECTION_UNSPECIFIED\0\u{1}GRID_CONNECTION_OFF_GRID\0\u{1}GRID_CONNECTION_CAPTIVE\0\u{1}GRID_CONNECTION_EXPORT_ALLOWED\0\u{1}GRID_CONNECTION_NOT_STATED\0")
 }
 
 nonisolated extension ProtoOffTaker: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0OFF_TAKER_UNSPECIFIED\0\u{1}OFF_TAKER_SCHOOL\0\u{1}OFF_TAKER_EDUCATION\0\u{1}OFF_TAKER_HEALTH_FACILITY\0\u{1}OFF_TAKER_RESIDENTIAL\0\u{1}OFF_TAKER_COMMERCIAL\0\u{1}OFF_TAKER_INDUSTRIAL\0\u{1}OFF_TAKER_PUBLIC_SECTOR\0\u{1}OFF_TAKER_AGRICULTURE\0\u{1}OFF_TAKER_UTILITY\0\u{1}OFF_TAKER_COMMUNITY\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0OFF_TAKER_UNSPECIFIED\0\u{1}OFF_TAKER_SCHOOL\0\u{1}OFF_TAKER_EDUCATION\0\u{1}OFF_TAKER_HEALTH_FACILITY\0\u{1}OFF_TAKER_RESIDENTIAL\0\u{1}OFF_TAKER_COMMERCIAL\0\u{1}OFF_TAKER_INDUSTRIAL\0\u{1}OFF_TAKER_PUBLIC_SECTOR\0\u{1}OFF_TAKER_AGRICULTURE\0\u{1}OFF_TAKER_UTILITY\0\u{1}OFF_TAKER_COMMUNITY\0\u{1}OFF_TAKER_NOT_STATED\0")
 }
 
 nonisolated extension ProtoDataSource: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DATA_SOURCE_UNSPECIFIED\0\u{1}DATA_SOURCE_PLATFORM\0\u{1}DATA_SOURCE_SMART_METER\0\u{1}DATA_SOURCE_INVERTER\0\u{1}DATA_SOURCE_CHARGE_CONTROLLER\0\u{1}DATA_SOURCE_MANUAL\0\u{1}DATA_SOURCE_PAYMENT_EVENT\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DATA_SOURCE_UNSPECIFIED\0\u{1}DATA_SOURCE_PLATFORM\0\u{1}DATA_SOURCE_SMART_METER\0\u{1}DATA_SOURCE_INVERTER\0\u{1}DATA_SOURCE_CHARGE_CONTROLLER\0\u{1}DATA_SOURCE_MANUAL\0\u{1}DATA_SOURCE_PAYMENT_EVENT\0\u{1}DATA_SOURCE_NOT_STATED\0")
 }
 
 nonisolated extension ProtoRetirementReason: SwiftProtobuf._ProtoNameProviding {
@@ -5636,7 +5663,7 @@ nonisolated extension ProtoCommitProfile: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoDeviceDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DeviceDetails"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}country\0\u{3}fuel_code\0\u{3}type_code\0\u{3}capacity_watts\0\u{1}commissioned\0\u{1}grid\0\u{3}off_taker\0\u{1}source\0\u{3}latitude_e2\0\u{3}longitude_e2\0\u{3}meter_hash\0\u{3}meter_key\0\u{3}profile_root\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}country\0\u{3}fuel_code\0\u{3}type_code\0\u{3}capacity_watts\0\u{1}commissioned\0\u{1}grid\0\u{3}off_taker\0\u{1}source\0\u{3}latitude_e2\0\u{3}longitude_e2\0\u{3}meter_hash\0\u{3}meter_key\0\u{3}profile_root\0\u{3}panel_watts\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5658,6 +5685,7 @@ nonisolated extension ProtoDeviceDetails: SwiftProtobuf.Message, SwiftProtobuf._
       case 12: try { try decoder.decodeSingularBytesField(value: &self.meterHash) }()
       case 13: try { try decoder.decodeSingularBytesField(value: &self.meterKey) }()
       case 14: try { try decoder.decodeSingularBytesField(value: &self.profileRoot) }()
+      case 15: try { try decoder.decodeSingularUInt64Field(value: &self.panelWatts) }()
       default: break
       }
     }
@@ -5706,6 +5734,9 @@ nonisolated extension ProtoDeviceDetails: SwiftProtobuf.Message, SwiftProtobuf._
     if !self.profileRoot.isEmpty {
       try visitor.visitSingularBytesField(value: self.profileRoot, fieldNumber: 14)
     }
+    if self.panelWatts != 0 {
+      try visitor.visitSingularUInt64Field(value: self.panelWatts, fieldNumber: 15)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -5724,6 +5755,7 @@ nonisolated extension ProtoDeviceDetails: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.meterHash != rhs.meterHash {return false}
     if lhs.meterKey != rhs.meterKey {return false}
     if lhs.profileRoot != rhs.profileRoot {return false}
+    if lhs.panelWatts != rhs.panelWatts {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5854,41 +5886,81 @@ nonisolated extension ProtoUpdateDevice: SwiftProtobuf.Message, SwiftProtobuf._M
   package static let protoMessageName: String = _protobuf_package + ".UpdateDevice"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}effective\0\u{1}details\0")
 
+  fileprivate class _StorageClass {
+    var _device: UInt64 = 0
+    var _effective: UInt64 = 0
+    var _details: ProtoDeviceDetails? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _device = source._device
+      _effective = source._effective
+      _details = source._details
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
-      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.effective) }()
-      case 3: try { try decoder.decodeSingularMessageField(value: &self._details) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._device) }()
+        case 2: try { try decoder.decodeSingularUInt64Field(value: &_storage._effective) }()
+        case 3: try { try decoder.decodeSingularMessageField(value: &_storage._details) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if self.device != 0 {
-      try visitor.visitSingularUInt64Field(value: self.device, fieldNumber: 1)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._device != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._device, fieldNumber: 1)
+      }
+      if _storage._effective != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._effective, fieldNumber: 2)
+      }
+      try { if let v = _storage._details {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+      } }()
     }
-    if self.effective != 0 {
-      try visitor.visitSingularUInt64Field(value: self.effective, fieldNumber: 2)
-    }
-    try { if let v = self._details {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
-    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoUpdateDevice, rhs: ProtoUpdateDevice) -> Bool {
-    if lhs.device != rhs.device {return false}
-    if lhs.effective != rhs.effective {return false}
-    if lhs._details != rhs._details {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._device != rhs_storage._device {return false}
+        if _storage._effective != rhs_storage._effective {return false}
+        if _storage._details != rhs_storage._details {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -11,7 +11,7 @@ import Testing
                 == "af33533d1613d85ca8489ce66216ed276813689857091392d95c7c32866a74d7")
         #expect(
             Digest.sha256(ReportTemplate.bytes(of: .second)).hex
-                == "e634d444fa7bd3dea5f86fa76d896b3b0d99d30b438e8d77d634f9a68898fd08")
+                == "24e1fe4f2582c75856f2539a4d14b4ddbfd1038ac5220eed85c8b756539d48fb")
     }
 
     @Test(

@@ -35,7 +35,7 @@ struct DeviceLayoutTests {
         #expect(details.capacityWatts == 187_500)
         #expect(Timestamp(details.commissioned).description == "2022-11-03T00:00:00Z")
         #expect((details.grid, details.offTaker, details.kind) == (.captive, .industrial, .rooftop))
-        #expect(details.source == .platform)
+        #expect(details.source == .notStated)
         #expect((details.latitudeE2, details.longitudeE2) == (-123, 3_697))
         #expect(details.meterHash.isEmpty && details.meterKey.isEmpty)
         #expect(details.profileRoot.isEmpty)
@@ -48,10 +48,10 @@ struct DeviceLayoutTests {
     }
 
     @Test(
-        "The kind follows the description, else size and grid",
+        "The kind follows the description; older rules get a guess from size and grid",
         arguments: [
             ("Ground Mount Solar", "true", "50", ProtoDeviceKind.behindTheMeter),
-            ("ground-mount solar", "", "50", .miniGrid),
+            ("ground-mount solar", "no", "50", .miniGrid),
             ("Mini Grid", "false", "50", .miniGrid), ("Micro-Grid", "", "50", .microGrid),
             ("Solar Home System", "", "0.2", .solarHomeSystem),
             ("Irrigation Pump", "", "5.5", .irrigationPump), ("Lantern", "", "0.005", .lantern),
@@ -64,7 +64,8 @@ struct DeviceLayoutTests {
         let row = try read([
             "deviceDescription": text, "gridInterconnection": grid, "capacity": capacity,
         ])
-        #expect(row.value?.details.kind == kind)
+        #expect(row.value?.details.kind == (text.isEmpty ? .notStated : kind))
+        #expect(row.value?.details.forOlderRules.kind == kind)
     }
 
     @Test("A device with export is one that may export")
@@ -75,13 +76,13 @@ struct DeviceLayoutTests {
     }
 
     @Test(
-        "Every off-taker is known, blank is a community",
+        "Every off-taker is known, blank is not stated",
         arguments: [
             ("School", ProtoOffTaker.school), ("education", .education),
             ("HealthFacility", .healthFacility), ("Residential", .residential),
             ("COMMERCIAL", .commercial), ("Public Sector", .publicSector),
             ("Agriculture", .agriculture), ("Utility", .utility),
-            ("Off-Grid Community", .community), ("", .community),
+            ("Off-Grid Community", .community), ("", .notStated),
         ])
     func offTakers(text: String, offTaker: ProtoOffTaker) throws {
         #expect(try read(["offTaker": text]).value?.details.offTaker == offTaker)

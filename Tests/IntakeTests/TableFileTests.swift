@@ -137,7 +137,7 @@ struct TableFileTests {
         #expect(distributed.map(\.details.kind) == [.miniGrid, .miniGrid, .rooftop])
         let template = try TestFiles.devices(real("device-bulk-upload-template.csv")).compactMap(
             \.value)
-        #expect(template.map(\.details.kind) == [.microGrid, .miniGrid])
+        #expect(template.map(\.details.kind) == [.notStated, .notStated])
         #expect(template.map(\.details.latitudeE2) == [3_405, 4_071])
     }
 

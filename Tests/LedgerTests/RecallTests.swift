@@ -102,6 +102,39 @@ struct RecallTests {
         #expect(try [ledger.owed(for: first), ledger.owed(for: second)] == [36, 24])
     }
 
+    @Test("A recall of one lot more than a transaction marks is confirmed twice")
+    mutating func manyLots() throws {
+        try ledger.approve(3...3)
+        try ledger.submit(march(1...9, of: 3, 250_000))
+        let pool = try #require(
+            ledger.leaves.keys.filter { $0.kind == .series }.map(\.series).max())
+        func range(_ first: UInt64, _ last: UInt64) -> ProtoRange {
+            var range = serials(first, last)
+            range.project = pool.project.rawValue
+            return range
+        }
+        for start in [UInt64(1), 513] {
+            let sold = stride(from: start, to: start + 512, by: 2).map { range($0, $0) }
+            try ledger.perform(Sample.trade(sold, to: 5), by: .developer)
+        }
+        try ledger.perform(Sample.trade([range(1_025, 1_025)], to: 5), by: .developer)
+        let recall = try ledger.recall([range(1, 1_025)])
+        #expect(try ledger.owed(for: recall) == 512)
+        try ledger.perform(Sample.recall(.confirm, recall), by: .auditor)
+        #expect(try ledger.owed(for: recall) == 513)
+        try ledger.expect(.alreadySo, Sample.recall(.confirm, recall), by: .metering)
+    }
+
+    @Test("Recalled readings cannot be withdrawn, even while their producer holds the D-RECs")
+    mutating func withdrawal() throws {
+        let submission = try ledger.submit(march(4...4, of: 1, 100_000))
+        try ledger.recall([serials(301, 400)])
+        let refusal = #expect(throws: Refusal.self) {
+            try ledger.withdraw([], of: submission, placedBy: submission)
+        }
+        #expect(refusal?.code == .frozen)
+    }
+
     @Test("A recall names only issued D-RECs")
     mutating func unissued() throws {
         let document = try ledger.perform(Sample.commit(.case, to: [3]), by: .auditor)

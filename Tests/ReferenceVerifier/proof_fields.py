@@ -323,7 +323,7 @@ MESSAGES = {
         1: ("kind", "enum"), 2: ("country", "text"), 3: ("fuel_code", "u32"), 4: ("type_code", "u32"),
         5: ("capacity_watts", "u64"), 6: ("commissioned", "u64"), 7: ("grid", "enum"), 8: ("off_taker", "enum"),
         9: ("source", "enum"), 10: ("latitude_e2", "u32"), 11: ("longitude_e2", "u32"), 12: ("meter_hash", "bytes"),
-        13: ("meter_key", "bytes"), 14: ("profile_root", "bytes"),
+        13: ("meter_key", "bytes"), 14: ("profile_root", "bytes"), 15: ("panel_watts", "u64"),
     },
     "Attestation": {
         1: ("account", "u64"), 2: ("entry", "u64"), 3: ("revoked_at", "u64"),

@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from proof_pieces import LARGEST, canonical, items, need, parse
+from proof_standing import GRADES
 
 HOUR, DAY = 3600, 86_400
 #: How far a local midnight can be from that in UTC.
@@ -67,8 +68,9 @@ def sites_by_market(claim: dict) -> list[tuple[list[str], list[dict]]]:
 
 
 def check_policy(policy: dict) -> None:
-    check_members(policy, "name markets daysBefore daysAfter offGrid derived unregistered", "maxPlantYears")
+    check_members(policy, "name markets daysBefore daysAfter offGrid derived unregistered", "maxPlantYears minGrade")
     check_name(policy["name"])
+    need(policy.get("minGrade", "declared") in GRADES, "an unknown grade")
     countries = [country for group in items(policy["markets"]) for country in items(group)]
     for country in countries:
         check_text(country, COUNTRY)

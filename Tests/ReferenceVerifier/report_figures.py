@@ -4,6 +4,7 @@ import collections
 import dataclasses
 from collections.abc import Iterable, Iterator
 
+from proof_standing import GRADES
 from report_claim import DAY, HOUR, sites_by_market
 from report_markets import Market, known, label, summed, with_shares
 from report_page import timestamp
@@ -53,14 +54,14 @@ class Figures:
             self.markets.append(Market(claim, sites))
             self.market_of.update(dict.fromkeys(countries, self.markets[-1]))
         self.origins: dict[tuple[str, str, str, bool], Group] = collections.defaultdict(Group)
-        self.series: dict[tuple[int, int, str], Group] = collections.defaultdict(Group)
+        self.series: dict[tuple[int, int, str, str], Group] = collections.defaultdict(Group)
         self.contribution = self.unbound = 0
 
     def add(self, pieces: Pieces) -> bool:
         """Counts pieces, and returns whether they are eligible."""
         facts = pieces.revision
         for group in (self.origins[pieces.country, facts.kind, facts.off_taker, facts.grid],
-                      self.series[(*pieces.read["series"], pieces.country)]):
+                      self.series[(*pieces.read["series"], pieces.country, pieces.grade)]):
             group.watt_hours += pieces.watt_hours
             group.year_of_device[pieces.read["device"]] = pieces.commissioned
         market = self.market_of.get(pieces.country)
@@ -86,13 +87,20 @@ class Figures:
                 **self.group_summary(country, group), kind=kind, offTaker=off_taker, grid=grid, factor=factor,
                 source=stated.get("source"), avoided=None if factor is None else group.watt_hours * factor // 10**6))
         avoided = [origin["avoided"] for origin in origins if "avoided" in origin]
+        graded: collections.Counter[str] = collections.Counter()
+        for (*_, grade), group in self.series.items():
+            graded[grade] += group.watt_hours
+        has_grades = self.format > 1
+        grades = [{"grade": grade, "wattHours": graded[grade]} for grade in GRADES if graded[grade]]
         return known(
+            grades=grades if has_grades else None,
             origins=origins, avoided=sum(avoided) if avoided else None,
             withoutFactor=sum(origin["wattHours"] for origin in origins if "avoided" not in origin),
             devices=len({device for group in self.series.values() for device in group.year_of_device}),
             series=[{"series": f"DREC{project}-{vintage}", **self.group_summary(country, group),
+                     **known(grade=grade if has_grades else None),
                      "firstYear": min(group.year_of_device.values()), "lastYear": max(group.year_of_device.values())}
-                    for (project, vintage, country), group in sorted(self.series.items())],
+                    for (project, vintage, country, grade), group in sorted(self.series.items())],
             projects=self.projects, goals=sorted({goal for project in self.projects for goal in project["goals"]}),
             peopleServed=sum(project["peopleServed"] for project in self.projects))
 

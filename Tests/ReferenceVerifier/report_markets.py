@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from proof_axes import year
+from proof_standing import GRADES
 from report_claim import DAY, HOUR, ZONES, rows_of
 from report_page import timestamp
 from report_proofs import Pieces
@@ -125,6 +126,7 @@ class Market:
         age = self.last_year - pieces.commissioned
         return (opens <= (start + end) // 2 < closes and opens - ZONES <= start and end <= closes + ZONES
                 and age <= policy.get("maxPlantYears", age) and (pieces.revision.grid or policy["offGrid"])
+                and GRADES.index(pieces.grade) >= GRADES.index(policy.get("minGrade", "declared"))
                 and (not pieces.derived or policy["derived"]) and (pieces.registered or policy["unregistered"]))
 
     def add(self, pieces: Pieces) -> None:

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from proof_axes import common, meeting, year
 from proof_pieces import H, Refused, need, numbers
-from proof_standing import FAULTS
+from proof_standing import FAULTS, grade_of
 from proof_verified import eacs_of, energy_of, watt_hours
 from report_claim import DAY, HASH, HOUR, MOST_WATT_HOURS, ZONES, doubted_runs, read_declared
 from verify_proofs import Proof
@@ -45,6 +45,7 @@ class Pieces(typing.NamedTuple):
     given: bool
     #: The length by which hours and months judge it.
     seconds: int
+    grade: str
 
     @property
     def watt_hours(self) -> int:
@@ -194,7 +195,8 @@ class Parts:
                     seconds = read["seconds"] if self.format > 1 else read["end"] - read["start"]
                     yield Pieces(read, *common(energy, energy_of(read))[2:], proof.projects[place[0]]["country"],
                                  revisions[-1].commissioned, revision, derived, "registryNumber" in notes,
-                                 self.redemptions[lot["entry"]], lot["entry"] in self.contributions, seconds)
+                                 self.redemptions[lot["entry"]], lot["entry"] in self.contributions, seconds,
+                                 grade_of(proof.projects[place[0]]))
 
     def check_complete(self) -> None:
         need(max(self.times) - min(self.times) <= DAY, "heads more than a day apart")

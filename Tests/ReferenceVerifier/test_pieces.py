@@ -47,8 +47,8 @@ class PieceTests(unittest.TestCase):
 
     def test_messages_have_one_spelling(self):
         self.assertEqual(decode(LOT, bytes.fromhex("0807100518012009")),
-                         {"last": 7, "owner": 5, "status": 1, "entry": 9})
-        for text in ("0800", "080700", "08870010051801", "10050807", "08070807", "0a0107", "3001",
+                         {"last": 7, "owner": 5, "status": 1, "entry": 9, "recall": 0, "replaced_by": 0})
+        for text in ("0800", "080700", "08870010051801", "10050807", "08070807", "0a0107", "3801",
                      "08", "0807ff", "08ffffffffffffffffffff01", "0807188080808010"):
             with self.assertRaises(Refused, msg=text):
                 decode(LOT, bytes.fromhex(text))

@@ -159,7 +159,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         self.kind = kind
         digits = "(0|[1-9][0-9]{0,19})"
         self.is_part = kind in ("energy", "devices")
-        known = {8: ("energy", "devices"), 9: ("claims", "energy", "drecs", "redemption")}
+        known = {8: ("energy", "devices"), 9: ("claims", "energy", "devices", "drecs", "redemption", "device")}
         need(kind in known.get(self.version, ("drecs", "redemption", "account", "device")),
              "a subject of another version")
         if kind == "claims":
@@ -394,8 +394,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         if self.kind in ("account", "device"):
             self.ranges = []
             self.check_origin()
-            need(self.version != 6 or any(entry["version"] == 6 for entry in self.entries)
-                 or self.kind == "device" and has_field_of(6, DEVICE, self.leaf(self.leaf_key, DEVICE)),
+            need(self.version not in (6, 9) or any(entry["version"] == self.version for entry in self.entries)
+                 or self.kind == "device" and has_field_of(self.version, DEVICE, self.leaf(self.leaf_key, DEVICE)),
                  "not the first version that knows all of it")
         if self.kind == "devices":
             self.check_revisions()
@@ -466,6 +466,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 details = self.leaf(key, DEVICE)["details"] or decode(DETAILS, b"")
                 self.revisions[device].append((int.from_bytes(key[9:], "big"), details))
         need(all(self.revisions.values()), "a device without a leaf")
+        states_panels = any(details["panel_watts"] for found in self.revisions.values() for _, details in found)
+        need(self.version < 9 or states_panels, "not the first version that knows all of it")
 
     def check_projects(self):
         """Attested projects have a leaf; from the sixth version on all have, for their countries."""

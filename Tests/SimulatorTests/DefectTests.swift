@@ -6,7 +6,8 @@ import Testing
 @Suite("Checkers") struct DefectTests {
     private static let ofMarket: Set<Defect> = [
         .lostEnergy, .energyTwice, .lostOffer, .certificateActive, .foundMoney, .burntTooMuch,
-        .lostSale, .undelivered, .energyWhileSuspended, .earlyTakeoverKey,
+        .lostSale, .undelivered, .energyWhileSuspended, .earlyTakeoverKey, .unapprovedEnergy,
+        .wrongDebt,
     ]
 
     private func scenario(_ defect: Defect?) -> Scenario {

@@ -71,7 +71,7 @@ struct ImportMatrix {
                     own: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat"],
                     others: ["OrderedCollections", "Synchronization", "Glibc"]),
                 Row(
-                    "Claims", level: 4, own: ["Primitives", "Merkle", "Verifier"],
+                    "Claims", level: 4, own: ["Primitives", "Wire", "Merkle", "Verifier"],
                     others: ["HeapModule"]),
                 Row("Outbound", level: 0, own: [], others: ["NIO", "AsyncHTTPClient", "Glibc"]),
                 Row(

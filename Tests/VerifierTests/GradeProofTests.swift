@@ -52,6 +52,29 @@ struct GradeProofTests {
         try chain.remove()
     }
 
+    @Test("The peak power of a device's panels needs format 9")
+    func panels() throws {
+        var chain = try ProofChain.graded()
+        let device = Sample.device("two") { $0.panelWatts = 120_000 }
+        let bytes = chain.network.signed(Sample.devices([device]), as: 5, by: "developer")
+        try chain.make([bytes], now: (ProofChain.gradedStart + 800) * 1_000)
+        let effective = Timestamp(device.details.commissioned)
+        let table: [(String, ProofSubject, ProofFile.Version, ProofFile.Version, ProofStep)] = [
+            ("panels", .device(DeviceID(2), effective: effective), .ninth, .sixth, .log),
+            ("no panels", .device(DeviceID(1), effective: effective), .first, .ninth, .lineage),
+            ("a part with panels", .devices([1...2]), .ninth, .eighth, .lineage),
+            ("a part without panels", .devices([1...1]), .eighth, .ninth, .lineage),
+        ]
+        for (name, subject, version, wrong, step) in table {
+            var file = try #require(try chain.proof(of: subject))
+            #expect(file.version == version)
+            try chain.expect(nil, file, name)
+            file.version = wrong
+            try chain.expect(step, file, "\(name) in format \(wrong.rawValue)")
+        }
+        try chain.remove()
+    }
+
     @Test("Another account's mint counts only with the owner's submission of the same rows")
     func mintByReviewer() throws {
         let chain = try ProofChain.graded()

@@ -8,6 +8,7 @@ private let environment = ProcessInfo.processInfo.environment
 @Suite("The physical world", .serialized)
 struct WorldTests {
     private static let chosenSeeds = environment["DREC_WORLD_SEEDS"]
+    private static let isOnlyFraud = environment["DREC_WORLD_FRAUD"] != nil
     private static let isQuick = environment["DREC_TIER"] == "quick"
 
     /// `DREC_WORLD_SEEDS` is a seed or a range, such as `1001..6000`.
@@ -31,7 +32,10 @@ struct WorldTests {
                 var story = Story(seed: seed, length: length, rules: switches ? 6 : 9)
                 story.switches = switches
                 story.isLive = [0, 3].contains(seed % 4)
-                try run.play(story)
+                if !Self.isOnlyFraud { try run.play(story) }
+                if Self.isOnlyFraud || seed % 4 == 1 {
+                    try run.play(.fraud(seed: seed, length: length))
+                }
             }
             return run.failures
         }
@@ -99,7 +103,7 @@ struct WorldTests {
 private struct Run {
     /// The stories that leave a proof for the verifiers in Python and JavaScript, and their chain
     /// for the archive's queries.
-    private static let proofLimit = 8
+    private static let proofLimit = 9
 
     let stage: Stage
     var failures: [String] = []

@@ -67,6 +67,7 @@ extension OpenAPI {
     ]).with(optional: [
         "deviceDescription": .text("The device type, such as Rooftop Solar."),
         "offTaker": .text("The off-taker, such as School."), "gridInterconnection": .boolean,
+        "panelCapacity": .described(.decimal, "The panels' peak power in kWp."),
         "fuelCode": .text("ES100."), "deviceTypeCode": .text("TC110 to TC150."),
         "meterSerial": .text("The meter's serial number. Only its hash is public."),
         "dataSource": .text("The source of the readings, such as inverter."),
@@ -92,6 +93,7 @@ extension OpenAPI {
         "vintage": .described(.year, "The year of generation."),
         "country": .text("The country of generation, by code or name."),
         "offTaker": offTaker, "kind": deviceKind,
+        "minGrade": .words(ProtoGrade.choices.compactMap(\.name)),
         "madeIn": .text("The earlier name of `country`."),
         "madeFor": .text("The earlier name of `offTaker`."),
         "madeBy": .text("The earlier name of `kind`."),

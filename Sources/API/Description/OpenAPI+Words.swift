@@ -47,6 +47,7 @@ extension OpenAPI {
         "grid": "`true` if all devices must be on the grid.",
         "since": "The earliest year of commissioning, for all devices.",
         "reviewed": "`true` for independently reviewed devices only.",
+        "minGrade": "The weakest grade of evidence that is acceptable.",
         "forward": "`true` for projects that sell future energy.",
         "order": "available, newest, people or price.",
         "/v1/market q": "Words of the name, story, region or seller.",

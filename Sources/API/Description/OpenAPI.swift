@@ -2,6 +2,7 @@ import Catalogue
 import HTTPTypes
 import Primitives
 import Verifier
+import Wire
 
 /// The description of a port's routes in OpenAPI 3.1, served at `/openapi.json`.
 ///
@@ -132,7 +133,7 @@ enum OpenAPI {
         let own = path == PublicRoutes.eventsPath ? eventQueryShapes[name] : nil
         let takesSeveral: Bool =
             ["/v1/market", "/v1/selection", "/v1/accounts/{id}/supply"].contains(path)
-            && OriginFilter.names.contains(name)
+            && OriginFilter.names.contains(name) && name != "minGrade"
         let several: Shape? = takesSeveral ? .text("Values, separated by commas.") : nil
         return parameter(
             name, in: "query", own ?? several ?? domain?.shape ?? queryShapes[name] ?? .text(name),
@@ -230,6 +231,7 @@ enum OpenAPI {
         "format": .words(ListForm.allCases.map(\.rawValue).sorted()),
         "depth": .words(ProofDepth.allCases.map(\.rawValue).sorted()),
         "withCountry": .words(["false", "true"]),
+        "minGrade": .words(ProtoGrade.choices.compactMap(\.name)),
         "withClients": .words(["false", "true"]), "descending": .words(["false", "true"]),
         "year": .whole(1_970...9_999), "silentDays": .whole(1...366), "device": .device,
         "offset": .whole(0...Int64(Int32.max)),

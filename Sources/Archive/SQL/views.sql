@@ -15,7 +15,16 @@ CREATE OR REPLACE TEMPORARY VIEW withdrawals AS SELECT * FROM raw_withdrawals WH
 CREATE OR REPLACE TEMPORARY VIEW axis_changes AS SELECT * FROM raw_axis_changes WHERE entry < (SELECT log_size FROM head);
 CREATE OR REPLACE TEMPORARY VIEW lot_changes AS SELECT * FROM raw_lot_changes WHERE entry < (SELECT log_size FROM head);
 CREATE OR REPLACE TEMPORARY VIEW redemptions AS SELECT * FROM raw_redemptions WHERE entry < (SELECT log_size FROM head);
-CREATE OR REPLACE TEMPORARY VIEW projects AS SELECT * FROM raw_projects WHERE entry < (SELECT log_size FROM head);
+
+-- A pool's event states only a grade that its kind does not imply.
+CREATE OR REPLACE TEMPORARY VIEW projects AS
+WITH stated AS (
+    SELECT try_cast(regexp_extract(data, '"project":"P([0-9]+)"', 1) AS BIGINT) AS project,
+        nullif(regexp_extract(data, '"grade":"([a-z]+)"', 1), '') AS grade
+    FROM events WHERE kind = 'projectCreated'
+)
+SELECT p.*, coalesce(s.grade, CASE p.kind WHEN 'attested' THEN 'attested' ELSE 'declared' END) AS grade
+FROM raw_projects p JOIN stated s ON s.project = p.project;
 
 -- Accounts and devices
 
@@ -84,11 +93,58 @@ SELECT entry, regexp_extract(data, '"status":"([a-z]+)"', 1) AS status,
     try_cast(regexp_extract(data, '[.][.]([0-9]+)"', 1) AS BIGINT) AS last_serial
 FROM events WHERE kind = 'certificatesMoved';
 
+CREATE OR REPLACE TEMPORARY VIEW recall_steps AS
+SELECT v.entry, e.time, e.account, v.data, regexp_extract(v.data, '"step":"([a-z]+)"', 1) AS step,
+    try_cast(regexp_extract(v.data, '"recall":([0-9]+)', 1) AS BIGINT) AS recall,
+    try_cast(regexp_extract(v.data, '"producer":"A([0-9]+)"', 1) AS BIGINT) AS producer,
+    try_cast(regexp_extract(v.data, '"owedKilowattHours":([0-9]+)', 1) AS BIGINT) AS owed_kwh
+FROM events v JOIN entries e ON e.entry = v.entry WHERE v.kind = 'recallChanged';
+
+-- Deadlines pass without an entry, so the status is as of the last one.
+CREATE OR REPLACE TEMPORARY VIEW recalls AS
+WITH steps AS (
+    SELECT recall, max(producer) AS producer, min_by(account, entry) AS opener, max_by(owed_kwh, entry) AS owed_kwh,
+        min(time) AS opened_time, max(CASE step WHEN 'confirm' THEN time END) AS confirmed_time,
+        max(CASE step WHEN 'appeal' THEN time END) AS appealed_time, max(CASE WHEN step IN ('uphold', 'dismiss') THEN step END) AS decision
+    FROM recall_steps GROUP BY recall
+), judged AS (
+    SELECT s.*,
+        CASE
+            WHEN decision = 'dismiss' THEN 'dismissed'
+            WHEN decision = 'uphold' THEN 'final'
+            WHEN unix_seconds(h.time) - unix_seconds(appealed_time) > 60 * 86400 THEN 'lapsed'
+            WHEN appealed_time IS NOT NULL THEN 'appealed'
+            WHEN unix_seconds(h.time) - unix_seconds(confirmed_time) > 30 * 86400 THEN 'final'
+            WHEN confirmed_time IS NOT NULL THEN 'confirmed'
+            WHEN unix_seconds(h.time) - unix_seconds(opened_time) > 30 * 86400 THEN 'expired'
+            ELSE 'open'
+        END AS status
+    FROM steps s CROSS JOIN head h
+)
+SELECT recall, producer, opener, status, opened_time, confirmed_time, appealed_time,
+    CASE status WHEN 'lapsed' THEN 0 ELSE owed_kwh END AS owed_kwh
+FROM judged;
+
+-- A replaced D-REC stays frozen whatever becomes of its recall.
+CREATE OR REPLACE TEMPORARY VIEW recalled_ranges AS
+WITH named AS (
+    SELECT s.recall, explode(regexp_extract_all(s.data, 'DREC[0-9.-]+', 0)) AS id
+    FROM recall_steps s JOIN recalls r ON r.recall = s.recall
+    WHERE s.step = CASE WHEN r.status IN ('confirmed', 'appealed', 'final') THEN 'confirm' ELSE 'replace' END
+)
+SELECT recall, CAST(regexp_extract(id, 'DREC([0-9]+)', 1) AS BIGINT) AS project,
+    CAST(regexp_extract(id, '-([0-9]+)-', 1) AS BIGINT) AS vintage,
+    CAST(regexp_extract(id, '-[0-9]+-([0-9]+)', 1) AS BIGINT) AS first_serial,
+    CAST(regexp_extract(id, '([0-9]+)$', 1) AS BIGINT) AS last_serial
+FROM named;
+
 -- Lots, cut wherever their standing can change. A hole freezes every D-REC that it touches.
 CREATE OR REPLACE TEMPORARY VIEW lot_parts AS
 WITH overlays AS (
     SELECT project, vintage, div(from_wh, 1000) + 1 AS first_serial, div(to_wh + 999, 1000) AS last_serial, 1 AS frozen, 0 AS requested
     FROM holes
+    UNION ALL
+    SELECT project, vintage, first_serial, last_serial, 1, 0 FROM recalled_ranges
     UNION ALL
     SELECT project, vintage, first_serial, last_serial, 0, CASE status WHEN 'requested' THEN 1 ELSE -1 END
     FROM certificate_changes WHERE status IN ('requested', 'issued', 'refused')
@@ -198,8 +254,10 @@ FROM p JOIN l ON l.project = p.project AND l.vintage = p.vintage AND l.bucket = 
 WHERE greatest(p.offset_wh, l.from_wh) >= 64000 * p.bucket;
 
 CREATE OR REPLACE TEMPORARY VIEW certified_energy AS
-SELECT s.*, d.owner AS producer, d.country, d.kind, d.off_taker, d.grid, d.source, d.capacity_watts, d.commissioned_time
-FROM shares s JOIN device_revisions d ON d.device = s.device AND d.effective_time <= s.start_time AND s.start_time < d.until_time
+SELECT s.*, d.owner AS producer, d.country, d.kind, d.off_taker, d.grid, d.source, d.capacity_watts, d.commissioned_time,
+    g.grade
+FROM shares s JOIN projects g ON g.project = s.project
+JOIN device_revisions d ON d.device = s.device AND d.effective_time <= s.start_time AND s.start_time < d.until_time
 WHERE s.standing NOT IN ('withdrawn', 'frozen');
 
 CREATE OR REPLACE TEMPORARY VIEW held_energy AS

@@ -15,6 +15,9 @@ extension ProtoGrade: Labelled {
 
     package var tone: Choice.Tone { self > .declared ? .good : .waiting }
 
+    /// The requirement that energy has at least this grade.
+    package var asMinimum: Phrase { Phrase("Minimum grade: {grade}", ["grade": phrase]) }
+
     /// Its name, and who vouches for such energy.
     package var explanation: Phrase {
         switch self {

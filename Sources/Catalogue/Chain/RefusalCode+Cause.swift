@@ -207,7 +207,8 @@ extension RefusalCode {
         case .corrected: Phrase("These readings have been replaced.")
         case .tooLargeToCorrect:
             Phrase("The submission exceeds 120 KiB, so it could not be corrected later.")
-        case .frozen: Phrase("Some of this energy is frozen because it lacks valid evidence.")
+        case .frozen:
+            Phrase("Some of this energy is frozen: it was recalled, or lacks valid evidence.")
         case .notWholeUnits: Phrase("Registry certificates can only be moved in whole MWh.")
         case .notIssuedYet: Phrase("The registry has not issued all of these certificates.")
         case .notRegistrar: Phrase("Only an independent registrar of the programme may do this.")

@@ -51,6 +51,7 @@ package enum DeviceActions {
         Field("fuelCode", "Fuel", .code("^ES[0-9]+$", "ES100")) { "ES\($0.fuelCode)" }
         Field("typeCode", "Technology", .code("^TC[0-9]+$", "TC110")) { "TC\($0.typeCode)" }
         Field("capacityWatts", "Capacity", .watts) { $0.capacityWatts }
+        Field("panelWatts", "Panels’ peak power", Kind.watts.later) { $0.panelWatts }
         Field("commissioned", "Commissioning date", .time) { $0.commissioned }
         Field("gridConnection", "Grid", .choice) { $0.grid }
         Field("offTaker", "Off-taker", .choice) { $0.offTaker }

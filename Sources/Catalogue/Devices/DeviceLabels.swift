@@ -1,4 +1,5 @@
 package import Localization
+import Primitives
 import SwiftProtobuf
 package import Wire
 
@@ -15,9 +16,15 @@ extension ProtoDeviceKind: Labelled {
         case .gridWithExport: Phrase("Grid-connected with export")
         case .lantern: Phrase("Solar lantern")
         case .other: Phrase("Other")
+        case .notStated: Phrase("Not stated")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
+}
+
+extension ProtoDeviceKind {
+    /// The name of such a device in a title or a sentence.
+    package var noun: Phrase { self == .notStated ? Phrase("Solar device") : phrase }
 }
 
 extension ProtoDeviceStatus: Labelled {
@@ -44,6 +51,7 @@ extension ProtoGridConnection: Labelled {
         case .offGrid: Phrase("Not connected")
         case .captive: Phrase("Connected, for own use")
         case .exportAllowed: Phrase("Connected, may feed in")
+        case .notStated: Phrase("Not stated")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
@@ -62,6 +70,7 @@ extension ProtoOffTaker: Labelled {
         case .agriculture: Phrase("Agriculture")
         case .utility: Phrase("Utility")
         case .community: Phrase("Community")
+        case .notStated: Phrase("Not stated")
         case .unspecified, .UNRECOGNIZED: Phrase(verbatim: "")
         }
     }
@@ -76,6 +85,7 @@ extension ProtoDataSource: Labelled {
         case .chargeController: Phrase("Charge controller")
         case .manual: Phrase("Read by hand")
         case .paymentEvent: Phrase("Payment events")
+        case .notStated: Phrase("Not stated")
         case .unspecified, .UNRECOGNIZED: Phrase(verbatim: "")
         }
     }
@@ -89,5 +99,13 @@ extension ProtoReadKind: Labelled {
         case .aggregate: Phrase("Counter")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
+    }
+}
+
+extension ProtoDeviceDetails {
+    /// `32.4 kWp`, or “Not stated”.
+    package static func phrase(panelWatts watts: UInt64?) -> Phrase {
+        guard let watts, watts > 0 else { return Phrase("Not stated") }
+        return Phrase("{size} kWp", ["size": PhraseValue.number(watts.thousandth)])
     }
 }

@@ -153,6 +153,10 @@ package struct EnergyOrigin: Hashable, Sendable {
     package var vintage: UInt32?
     package var kind: ProtoDeviceKind?
     package var offTaker: ProtoOffTaker?
+    package var minGrade: ProtoGrade?
 
     package init() {}
+
+    /// Whether it asks for more than a country and a vintage, by which lists of lots filter.
+    package var needsSearch: Bool { kind != nil || offTaker != nil || minGrade != nil }
 }

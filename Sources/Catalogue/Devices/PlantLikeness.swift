@@ -12,7 +12,7 @@ package struct PlantLikeness: Hashable, Sendable {
 
     /// Nil for home systems and lanterns, which are sold by the thousand on the same day.
     package init?(_ details: ProtoDeviceDetails) {
-        guard details.kind != .solarHomeSystem, details.kind != .lantern else { return nil }
+        guard ![.solarHomeSystem, .lantern].contains(details.likelyKind) else { return nil }
         let day = details.commissioned / Timestamp.secondsPerDay
         let text =
             "\(details.country),\(details.latitudeE2),\(details.longitudeE2),"

@@ -32,6 +32,7 @@ package enum ClaimOperation: String, CaseIterable, Codable, Sendable {
                 "year": "The calendar year.",
                 "from": "The first day of another period.", "through": "Its last day.",
                 "policy": "annual, re100 or hourly.", "policyFile": "A policy of your own.",
+                "minGrade": "The weakest grade that counts, such as reviewed.",
                 "contribute": "kWh to redeem outside the policy.",
                 "add": "yes keeps the claim's sites that the table lacks.",
                 "restates": "An earlier report that was made elsewhere.",

@@ -92,7 +92,8 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .request:
             [
                 .page, .seller, .kilowattHours, .price, .currency, .billing, .note, .region,
-                .country, .offTaker, .deviceKind, .vintage, .firstDay, .lastDay, .orderNumber,
+                .country, .offTaker, .deviceKind, .vintage, .minGrade, .firstDay, .lastDay,
+                .orderNumber,
             ]
         case .counter: [.price, .kilowattHours, .note]
         case .agree: [.orderNumber]

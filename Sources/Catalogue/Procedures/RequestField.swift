@@ -4,7 +4,7 @@ import Wire
 /// A part of a request. A ``Procedure`` uses these names in commands, forms and JSON alike; older
 /// requests have their own names in each.
 package enum RequestField: String, CaseIterable, Sendable {
-    case amount, ranges, vintage, country, offTaker, deviceKind
+    case amount, ranges, vintage, country, offTaker, deviceKind, minGrade
     case recipient, beneficiary, location, purpose, period
     case price, minimumUnits, units, until
     case minimumSize, maximumSize, commissioned, firstDay, lastDay, frequency, answerBy
@@ -37,6 +37,7 @@ package enum RequestField: String, CaseIterable, Sendable {
             .confirmed, .ownAttributes:
             .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
+        case .minGrade: .choice(ProtoGrade.choices)
         default: .line
         }
     }
@@ -49,6 +50,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .price: (Phrase("Price per MWh"), nil)
         case .currency: (Phrase("Currency"), Phrase("Three letters, such as EUR, USD or KES."))
         case .vintage: (Phrase("Year generated"), nil)
+        case .minGrade: (Phrase("Minimum grade"), nil)
         case .firstDay: (Phrase("First day"), Phrase("For future energy only."))
         case .lastDay: (Phrase("Last day"), nil)
         case .billing: (Phrase("Billing details"), Phrase("Name, address and tax number."))

@@ -19,12 +19,37 @@ package struct MarketListing: Sendable {
         package var reviews: [UInt64: ProtoReviewValue] = [:]
         package var hasEstimates: Bool = false
         package var areOnGrid: Bool = true
+        /// Unlike the opposite of ``areOnGrid``, it ignores devices whose connection is not stated.
+        package var hasOffGrid: Bool = false
         /// The earliest year of commissioning.
         package var firstYear: Int = .max
 
         package init() {}
 
         package var areReviewed: Bool { reviewed > 0 && reviewed == all.count }
+    }
+
+    /// The kWh that can be bought now.
+    package struct Stock: Sendable {
+        private var amounts: [UInt32: [ProtoGrade: UInt64]] = [:]
+
+        package init() {}
+
+        package var vintages: [UInt32] { amounts.keys.sorted() }
+        package var grades: [ProtoGrade] { Set(amounts.values.flatMap(\.keys)).sorted() }
+        package var kilowattHours: UInt64 { amounts.values.flatMap(\.values).reduce(0, +) }
+
+        package mutating func add(_ count: UInt64, of vintage: UInt32, _ grade: ProtoGrade) {
+            amounts[vintage, default: [:]][grade, default: 0] += count
+        }
+
+        /// The part of the accepted vintages and grades.
+        package func accepted(by origin: OriginFilter) -> Stock {
+            var stock: Stock = Stock()
+            stock.amounts = amounts.mapValues { $0.filter { origin.accepts($0.key) } }
+                .filter { origin.accepts(vintage: $0.key) && !$0.value.isEmpty }
+            return stock
+        }
     }
 
     /// A published project page.
@@ -54,14 +79,19 @@ package struct MarketListing: Sendable {
     package let page: Page?
     package let devices: Devices
     package var offer: OfferRecord?
-    /// The kWh that can be bought now, by vintage.
-    package var available: [UInt32: UInt64] = [:]
+    package var available: Stock = Stock()
 
     package init(_ number: LogIndex, seller: AccountRecord, page: Page?, devices: Devices) {
         (self.number, self.seller, self.page, self.devices) = (number, seller, page, devices)
     }
 
-    package var kilowattHours: UInt64 { available.values.reduce(0, +) }
+    package var kilowattHours: UInt64 { available.kilowattHours }
+
+    /// The grades of the energy for sale, ascending. Future energy counts as its devices are now.
+    package var grades: [ProtoGrade] {
+        let future: [ProtoGrade] = sellsForward ? [devices.areReviewed ? .reviewed : .declared] : []
+        return Set(available.grades + future).sorted()
+    }
 
     package var sellsForward: Bool {
         offer == nil && page?.presentation.sellsForward == true && devices.yearlyWattHours > 0
@@ -107,7 +137,8 @@ extension MarketListing: Described {
         }
         Field("reviewed", "Reviewed", .flag, about: "All its devices.") { $0.devices.areReviewed }
         Field("availableKilowattHours", "Available now", .kilowattHours) { $0.kilowattHours }
-        Field("vintages", "Year generated", .list(.small)) { $0.available.keys.sorted() }
+        Field("vintages", "Year generated", .list(.small)) { $0.available.vintages }
+        Field("grades", "Grade", .list(.choice), about: "Of the energy for sale.") { $0.grades }
         Field("forward", "Future energy", .flag) { $0.sellsForward }
         Field("expectedWattHours", "Expected in a year", .wattHours) { $0.devices.yearlyWattHours }
         Field("forwardFrom", "Start", .timeOrNone, about: "Of future energy; null for now.") {

@@ -29,7 +29,9 @@ package struct InvalidFilter: Error {
 
 /// The acceptable origins of energy. An empty set accepts everything.
 package struct OriginFilter: Hashable, Sendable {
-    package static let names: [String] = ["region", "country", "offTaker", "kind", "vintage"]
+    package static let names: [String] = [
+        "region", "country", "offTaker", "kind", "vintage", "minGrade",
+    ]
 
     package var regions: Set<Region> = []
     /// In addition to those of the regions.
@@ -37,6 +39,7 @@ package struct OriginFilter: Hashable, Sendable {
     package var offTakers: Set<ProtoOffTaker> = []
     package var kinds: Set<ProtoDeviceKind> = []
     package var vintages: Set<UInt32> = []
+    package var minGrade: ProtoGrade?
 
     package init() {}
 
@@ -48,6 +51,7 @@ package struct OriginFilter: Hashable, Sendable {
         vintages = try InvalidFilter.values("vintage", text) {
             UInt32($0).flatMap { (1_970...9_999).contains($0) ? $0 : nil }
         }
+        minGrade = try InvalidFilter.values("minGrade", text) { ProtoGrade(typed: $0) }.min()
     }
 
     /// The inverse of ``init(parsing:)``.
@@ -55,6 +59,7 @@ package struct OriginFilter: Hashable, Sendable {
         let lists: [[String]] = [
             regions.map(\.rawValue), countries.map(\.description), offTakers.map { "\($0)" },
             kinds.map { "\($0)" }, vintages.map { String($0) },
+            minGrade.map { ["\($0)"] } ?? [],
         ]
         return Dictionary(uniqueKeysWithValues: zip(Self.names, lists))
             .filter { !$0.value.isEmpty }.mapValues { $0.sorted().joined(separator: ",") }
@@ -72,6 +77,8 @@ package struct OriginFilter: Hashable, Sendable {
 
     package func accepts(vintage: UInt32) -> Bool { vintages.isEmpty || vintages.contains(vintage) }
 
+    package func accepts(_ grade: ProtoGrade) -> Bool { grade >= minGrade ?? .declared }
+
     package func accepts(_ device: DeviceOutline) -> Bool {
         accepts(device.country)
             && (kinds.isEmpty || kinds.contains { $0.rawValue == device.kind })
@@ -85,6 +92,7 @@ package struct OriginFilter: Hashable, Sendable {
         if !kinds.isEmpty { common.kinds.formIntersection(kinds) }
         if !offTakers.isEmpty { common.offTakers.formIntersection(offTakers) }
         common.vintages = vintages
+        common.minGrade = minGrade
         let isEmpty: Bool =
             common.countries.isEmpty || common.kinds.isEmpty || common.offTakers.isEmpty
         return isEmpty ? nil : common
@@ -94,7 +102,9 @@ package struct OriginFilter: Hashable, Sendable {
     package var summary: String {
         [
             regions.map(\.label) + countries.map { Language.current.country($0.description) },
-            offTakers.map(\.label), kinds.map(\.label), vintages.map { String($0) },
+            offTakers.filter { $0 != .notStated }.map(\.label),
+            kinds.filter { $0 != .notStated }.map(\.label), vintages.map { String($0) },
+            minGrade.map { [$0.asMinimum.localized] } ?? [],
         ].filter { !$0.isEmpty }.map { $0.sorted().joined(separator: ", ") }.joined(
             separator: " · ")
     }

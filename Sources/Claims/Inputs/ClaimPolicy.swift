@@ -11,6 +11,7 @@ package struct ClaimPolicy: ClaimDocument, Equatable {
     package var offGrid: Bool = true
     package var derived: Bool = true
     package var unregistered: Bool = true
+    package var minGrade: ClaimGrade?
 
     package init(name: String) { self.name = name }
 

@@ -6,6 +6,8 @@ package struct ClaimTally: Sendable {
     /// The energy of some devices.
     struct Sum: Sendable {
         var country: String = ""
+        /// It holds for all the energy only in the sum of a series.
+        var grade: ClaimGrade = .declared
         var wattHours: Int = 0
         var devices: Set<DeviceID> = []
         var years: Set<Int> = []
@@ -15,6 +17,7 @@ package struct ClaimTally: Sendable {
             guard devices.insert(energy.device).inserted else { return }
             years.insert(energy.commissioningYear)
             country = energy.origin.country
+            grade = energy.grade
         }
     }
 

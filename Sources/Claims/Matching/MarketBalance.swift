@@ -2,7 +2,7 @@ package import Primitives
 
 /// A criterion of the policy that energy fails. The raw values are published.
 package enum Exclusion: String, CaseIterable, Codable, CodingKeyRepresentable, Sendable {
-    case market, period, age, offGrid, derived, unregistered
+    case market, period, age, offGrid, derived, unregistered, grade
 }
 
 /// The consumption of one market, and the eligible energy that is set against it.
@@ -80,6 +80,7 @@ package struct MarketBalance: Sendable {
         guard year - energy.commissioningYear <= policy.maxPlantYears ?? .max else { return .age }
         guard policy.offGrid || energy.origin.isOnGrid else { return .offGrid }
         guard policy.derived || !energy.isDerived else { return .derived }
+        guard energy.grade >= policy.minGrade ?? .declared else { return .grade }
         return policy.unregistered || energy.isRegistered ? nil : .unregistered
     }
 

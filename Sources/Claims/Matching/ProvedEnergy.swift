@@ -1,6 +1,7 @@
 import Merkle
 package import Primitives
 package import Verifier
+import Wire
 
 /// Consecutive watt-hours of one reading, in one lot, whose evidence is sound.
 package struct ProvedEnergy: Sendable {
@@ -20,6 +21,7 @@ package struct ProvedEnergy: Sendable {
     var commissioningYear: Int
     var isDerived: Bool = false
     var isRegistered: Bool = false
+    var grade: ClaimGrade = .declared
     /// The entry that made its lot: the redemption, if it is redeemed.
     var entry: LogIndex = LogIndex(0)
     /// Tells the readings of one proof apart.
@@ -75,6 +77,7 @@ package struct ProvedDevices: Sendable {
         guard let country = statement.projects.first?.country, country.isCountry else {
             throw ClaimFailure(.proofs, "a pool has no country")
         }
+        let grade: ClaimGrade = ClaimGrade(statement.grade ?? .declared)
         var found: [ProvedEnergy] = []
         for (index, source) in statement.sources.enumerated() {
             guard let all = revisions[source.device], let latest = all.last else {
@@ -108,7 +111,8 @@ package struct ProvedDevices: Sendable {
                             isOnGrid: revision.isOnGrid),
                         commissioningYear: CivilDay(latest.commissioned).year,
                         isDerived: source.isDerived || revision.isDerived,
-                        isRegistered: part.notes.contains(.registryNumber), entry: lot.entry,
+                        isRegistered: part.notes.contains(.registryNumber), grade: grade,
+                        entry: lot.entry,
                         reading: index, readingSeconds: source.wholeWindow.count))
             }
         }

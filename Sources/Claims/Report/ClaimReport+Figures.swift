@@ -36,8 +36,12 @@ extension ClaimReport {
             Series(
                 series: "DREC\(id)", country: sum.country, name: declared.label(sum.country),
                 wattHours: sum.wattHours, devices: sum.devices.count,
-                firstYear: sum.years.min() ?? 0, lastYear: sum.years.max() ?? 0)
+                firstYear: sum.years.min() ?? 0, lastYear: sum.years.max() ?? 0,
+                grade: tally.format == .first ? nil : sum.grade)
         }
+        let graded: [Grade] = Dictionary(grouping: tally.series.values, by: \.grade)
+            .map { Grade(grade: $0, wattHours: $1.reduce(0) { $0 + $1.wattHours }) }
+        grades = tally.format == .first ? nil : graded.sorted { $0.grade < $1.grade }
         redemptions = tally.redemptions.values.sorted { $0.entry < $1.entry }
         certificates = tally.certificates.values.sorted { $0.run < $1.run }
         retirements = tally.retirements.sorted(by: <).map { Retirement(run: $0, id: $1) }

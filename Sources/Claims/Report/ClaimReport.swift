@@ -83,6 +83,14 @@ package struct ClaimReport: Codable, Sendable {
         package let devices: Int
         package let firstYear: Int
         package let lastYear: Int
+        /// Nil in the first format.
+        package let grade: ClaimGrade?
+    }
+
+    /// The energy of one grade, contributions included.
+    package struct Grade: Codable, Sendable {
+        package let grade: ClaimGrade
+        package let wattHours: Int
     }
 
     /// A redemption that the report counts.
@@ -164,4 +172,6 @@ package struct ClaimReport: Codable, Sendable {
     package let peopleServed: Int
     /// Nil in the first format.
     package let sources: [Source]?
+    /// The weakest first; nil in the first format.
+    package let grades: [Grade]?
 }

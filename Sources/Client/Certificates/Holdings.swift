@@ -54,7 +54,7 @@ package struct Holdings {
             of: account, vintage: origin.vintage, country: origin.country, client
         ).ranges.sorted()
         var found = lots
-        if origin.kind != nil || origin.offTaker != nil {
+        if origin.needsSearch {
             let runs = try await runs(of: origin, of: account, upTo: .max, client)
             found = lots.intersecting(runs.sorted())
         }
@@ -102,7 +102,7 @@ package struct Holdings {
                 .matching(
                     of: account, kilowattHours: count == .max ? nil : missing,
                     country: origin.country, vintage: origin.vintage, kind: origin.kind,
-                    offTaker: origin.offTaker, cursor: cursor))
+                    offTaker: origin.offTaker, minGrade: origin.minGrade, cursor: cursor))
             runs += page.ranges
             missing -= min(missing, page.kilowattHours)
             cursor = page.next

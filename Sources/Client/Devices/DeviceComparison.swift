@@ -17,7 +17,7 @@ struct DeviceComparison {
         guard let details = device.details else { return nil }
         self.device = device
         now = details
-        self.row = row.details
+        self.row = row.details.completed(from: details)
     }
 
     /// One sentence each: `Capacity: 150 kW, file 0.15 kW.`
@@ -39,6 +39,7 @@ struct DeviceComparison {
         compare(Phrase("Capacity"), \.capacityWatts) {
             Phrase("{size} kW", ["size": PhraseValue.number($0.thousandth)])
         }
+        compare(Phrase("Panels’ peak power"), \.panelWatts, ProtoDeviceDetails.phrase(panelWatts:))
         compare(Phrase("Commissioning date"), \.commissioned) { PhraseValue.day(seconds: $0) }
         compare(Phrase("Device type"), \.kind) { $0.phrase }
         compare(Phrase("Off-taker"), \.offTaker) { $0.phrase }
@@ -63,6 +64,7 @@ struct DeviceComparison {
         action.device = device.id.rawValue
         action.details = now
         action.details.capacityWatts = row.capacityWatts
+        action.details.panelWatts = row.panelWatts
         action.details.commissioned = row.commissioned
         action.details.kind = row.kind
         action.details.offTaker = row.offTaker

@@ -33,6 +33,7 @@ package struct DeviceImport {
     private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
     /// The batch's devices as they were before it, with nil for new ones. Each serves one row.
     private var resolved: [ExternalID: V1.Device?] = [:]
+    private var rules: UInt64?
     /// What was found for the next batch.
     private var ahead: DeviceLookup.Found?
 
@@ -58,6 +59,7 @@ package struct DeviceImport {
     package mutating func register(
         _ items: [Result<DeviceRow, RowProblem>], before next: [Result<DeviceRow, RowProblem>] = []
     ) async throws {
+        if rules == nil { rules = try await signer.client.rulesInForce() }
         let found = if let ahead { ahead } else { try await lookup(items).run() }
         (resolved, twins.prepared, ahead) = (found.devices, found.twins, nil)
         var candidates: [Candidate] = []
@@ -95,6 +97,9 @@ package struct DeviceImport {
 
     /// Nil for a row that is settled: its device exists, or there is a doubt about it.
     private mutating func candidate(_ row: DeviceRow) async throws -> Candidate? {
+        var row: DeviceRow = row
+        let hasOlderRules: Bool = rules ?? 0 < 9
+        if hasOlderRules { row.details.panelWatts = 0 }
         let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
         if let device = try await device(row.externalID, hash) {
             twins.exempt(device.id)
@@ -103,7 +108,7 @@ package struct DeviceImport {
         }
         var registration = ProtoDeviceRegistration()
         registration.externalIDHash = Data(hash.bytes)
-        registration.details = row.details
+        registration.details = hasOlderRules ? row.details.forOlderRules : row.details
         registration.countsFrom = row.countsFrom
         if let serial = row.meterSerial {
             guard let hash = DeviceNaming.hash(ofMeter: serial) else {

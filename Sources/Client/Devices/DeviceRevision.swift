@@ -5,6 +5,8 @@ package import Wire
 package struct DeviceRevision {
     /// In kW.
     package var capacity: String?
+    /// In kWp; 0 removes it.
+    package var panelCapacity: String?
     package var type: String?
     package var latitude: String?
     package var longitude: String?
@@ -23,6 +25,7 @@ package struct DeviceRevision {
         if kind != nil { details.kind = read.kind }
         if offTaker != nil { details.offTaker = read.offTaker }
         if capacity != nil { details.capacityWatts = read.capacityWatts }
+        if panelCapacity != nil { details.panelWatts = read.panelWatts }
         if type != nil { details.typeCode = read.typeCode }
         if latitude != nil { details.latitudeE2 = read.latitudeE2 }
         if longitude != nil { details.longitudeE2 = read.longitudeE2 }
@@ -41,8 +44,8 @@ package struct DeviceRevision {
             ("externalId", "x"), ("latitude", latitude ?? "0"), ("longitude", longitude ?? "0"),
             ("countryCode", old.country), ("fuelCode", "ES100"),
             ("deviceTypeCode", type ?? "TC110"), ("capacity", capacity ?? "100"),
-            ("commissioningDate", "2020-01-01"),
-            ("gridInterconnection", old.grid == .offGrid ? "false" : "true"),
+            ("commissioningDate", "2020-01-01"), ("panelCapacity", panelCapacity ?? ""),
+            ("gridInterconnection", old.grid == .notStated ? "" : "\(old.isOnGrid)"),
             ("offTaker", offTaker ?? ""), ("deviceDescription", kind ?? ""),
         ]).details
     }

@@ -97,7 +97,8 @@ extension RefusalCode {
             Phrase(
                 "Check when the device belongs to the project; its readings then need attestation.")
         case .handoverInvalid: Phrase("Check the time, and have the operator sign.")
-        case .holesOpen, .frozen: Phrase("Have the frozen readings attested or corrected first.")
+        case .holesOpen: Phrase("Have the frozen readings attested or corrected first.")
+        case .frozen: Phrase("See the recall’s page, or have the readings attested or corrected.")
         case .notAttestor: Phrase("Ask the initiative to list it.")
         case .notIndependent: Phrase("Ask another attestor.")
         case .evidenceDiffers: Phrase("Load the readings again and compare them.")

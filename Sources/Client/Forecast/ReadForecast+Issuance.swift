@@ -16,8 +16,8 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
     /// Whether reservations may direct some of the energy to buyers.
     package var hasReservations = false
 
-    /// Whether energy may wait, or go to pools of several grades. Nil in older previews.
-    package var dependsOnApprovals: Bool?
+    /// Energy that no approval covers, of which an allowance may issue a little. Nil for none.
+    package var waitingWattHours: UInt64?
 
     package init() {}
 
@@ -30,16 +30,32 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
         sum.drecs += right.drecs
         sum.heldWattHours += right.heldWattHours
         sum.hasReservations = left.hasReservations || right.hasReservations
-        if right.dependsOnApprovals == true { sum.dependsOnApprovals = true }
+        if let waiting = right.waitingWattHours { sum.add(waiting: waiting) }
         return sum
+    }
+
+    fileprivate mutating func add(waiting energy: UInt64) {
+        waitingWattHours = (waitingWattHours ?? 0) + energy
     }
 }
 
 extension ReadForecast {
-    /// An owner's energy adds up to D-RECs separately for each country and year.
+    /// An owner's energy adds up to D-RECs separately for each country, year and grade.
     private struct Pool: Hashable {
         let country: CountryCode
         let year: Int
+        let grade: ProtoGrade
+
+        /// A file carries no signatures of meters, so its energy is reviewed at best.
+        init(of device: ResolvedDevice, _ coverage: V1.Coverage?, from start: Timestamp, year: Int)
+        {
+            let isCovered: Bool? = coverage.map {
+                $0.firstDay <= start && device.capacityWatts <= $0.capacityWatts
+            }
+            country = device.country
+            self.year = year
+            grade = isCovered == true ? .reviewed : .declared
+        }
     }
 
     package func issuance() async throws -> [AccountID: ExpectedIssuance] {
@@ -54,6 +70,13 @@ extension ReadForecast {
         var result = ExpectedIssuance()
         var pools: [Pool: UInt64] = [:]
         let counters = try await lastCounters(of: owned, owner)
+        let projects = try await recorded.client.all(.projects(owner: owner, kind: .default))
+        let needsApprovals = try await recorded.client.requiresApprovals()
+        var coverage: [DeviceID: V1.Coverage] = [:]
+        if needsApprovals || projects.contains(where: { $0.grade == .reviewed }) {
+            coverage = try await recorded.client.devices(owned.map(\.device.id))
+                .compactMapValues(\.coverage)
+        }
         for one in owned {
             let rows = one.rows.filter { $0.outcome != .refused }
             let first = rows.firstIndex { $0.record.kind == .aggregate && $0.outcome.isNew }
@@ -66,9 +89,11 @@ extension ReadForecast {
                 else { continue }
                 let energy = carry.wattHours(of: exact).rawValue
                 if outcome == .accepted {
-                    pools[
-                        Pool(country: one.device.country, year: CivilDay(window.middle).year),
-                        default: 0] += energy
+                    let start = rows[window.index].record.start ?? window.middle
+                    let pool = Pool(
+                        of: one.device, coverage[one.device.id], from: start,
+                        year: CivilDay(window.middle).year)
+                    pools[pool, default: 0] += energy
                 } else {
                     // The node has not checked the size of attested readings yet.
                     result.heldWattHours += min(energy, UInt64(UInt32.max))
@@ -77,28 +102,35 @@ extension ReadForecast {
         }
         for (id, change) in corrections {
             guard let device = series[id]?.device, device.owner == owner else { continue }
-            pools[Pool(country: device.country, year: CivilDay(change.start).year), default: 0] +=
-                change.after ?? 0
+            let pool = Pool(
+                of: device, coverage[device.id], from: change.start,
+                year: CivilDay(change.start).year)
+            pools[pool, default: 0] += change.after ?? 0
         }
         guard !pools.isEmpty else { return result }
-        let projects = try await recorded.client.all(.projects(owner: owner, kind: .default))
+        add(pools, after: projects, needsApprovals: needsApprovals, to: &result)
+        result.hasReservations = try await recorded.client.first(.reservations(owner: owner)) != nil
+        return result
+    }
+
+    private func add(
+        _ pools: [Pool: UInt64], after projects: [V1.Project], needsApprovals: Bool,
+        to result: inout ExpectedIssuance
+    ) {
         for (pool, energy) in pools {
-            let open =
-                projects.first { $0.country == pool.country }?.series.first {
-                    $0.vintage == pool.year
-                }?.openWattHours ?? 0
+            if pool.grade == .declared, needsApprovals {
+                result.add(waiting: energy)
+                continue
+            }
+            let open: UInt64 =
+                projects.first {
+                    $0.country == pool.country && $0.grade ?? .declared == pool.grade
+                }?
+                .series.first { $0.vintage == pool.year }?.openWattHours ?? 0
             result.wattHours += energy
             result.broughtForward += open
             result.drecs += (energy + open) / WattHours.perDREC
         }
-        let parameters = try await recorded.client.all(.parameters).first { $0.status == .inForce }
-        if parameters?.parameters.requiresApprovals(at: recorded.client.clock.now) == true
-            || projects.contains(where: { $0.grade ?? .declared > .declared })
-        {
-            result.dependsOnApprovals = true
-        }
-        result.hasReservations = try await recorded.client.first(.reservations(owner: owner)) != nil
-        return result
     }
 
     /// The counters from which the file's new ones continue. The refusal of a 0 names each.

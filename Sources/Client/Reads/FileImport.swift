@@ -76,6 +76,8 @@ package struct FileImport {
             failure = failure ?? error
         }
         if let failure { throw failure }
+        // The file is recorded, so a failure here must not make its sender repeat it.
+        totals.issuedAfterWaiting = (try? await idle.first?.issueReady(after: totals)) ?? 0
         return totals
     }
 

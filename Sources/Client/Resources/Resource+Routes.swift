@@ -65,13 +65,13 @@ extension Resource<V1.Matching> {
     package static func matching(
         of id: AccountID, kilowattHours: UInt64? = nil, country: CountryCode? = nil,
         vintage: UInt32? = nil, kind: ProtoDeviceKind? = nil, offTaker: ProtoOffTaker? = nil,
-        cursor: String? = nil
+        minGrade: ProtoGrade? = nil, cursor: String? = nil
     ) -> Self {
         Self(
             AccountRecord.list.path(id, "matching"),
             [
                 "kilowattHours": kilowattHours, "country": country, "vintage": vintage,
-                "kind": kind, "offTaker": offTaker, "cursor": cursor,
+                "kind": kind, "offTaker": offTaker, "minGrade": minGrade, "cursor": cursor,
             ])
     }
 }

@@ -28,6 +28,7 @@ struct CertificateArguments: ParsableArguments {
         name: [.customLong("device-kind"), .long],
         help: ArgumentHelp("With an amount: device type, such as mini-grid.", valueName: "type"))
     var madeBy: String?
+    @Option(help: "With an amount: the weakest grade, such as reviewed.") var minGrade: String?
 
     /// - Parameter vintage: the year of generation for an amount.
     func selection(vintage: UInt32? = nil) throws -> CertificateSelection {
@@ -48,6 +49,7 @@ struct CertificateArguments: ParsableArguments {
         origin.kind = try madeBy.map {
             try ProtoDeviceKind(written: $0) ?? Choice.named($0, "--device-kind")
         }
+        origin.minGrade = try minGrade.map { try Choice.named($0, "--min-grade") }
         return .amount(count, origin)
     }
 

@@ -1,10 +1,12 @@
 import ArgumentParser
+import Catalogue
 import Claims
 import Client
 import Foundation
 import Intake
 import Localization
 import Primitives
+import Wire
 import Workflows
 
 extension ClaimCommand {
@@ -28,6 +30,7 @@ extension ClaimCommand {
         @Option(
             help: "annual, re100, hourly, or a policy file; default the directory's, or annual.")
         var policy: String?
+        @Option(help: "The weakest grade that counts, such as reviewed.") var minGrade: String?
         @Option(help: "A table of emission factors; may be repeated.") var factors: [String] = []
         @Option(help: "Also redeem this much outside the policy, such as 500kWh.") var contribute:
             String?
@@ -59,8 +62,12 @@ extension ClaimCommand {
             else {
                 throw ValidationError("--contribute: an amount, such as 500kWh")
             }
+            var chosen: ClaimPolicy = try chosenPolicy()
+            if let minGrade {
+                chosen.minGrade = ClaimGrade(try Choice.named(minGrade, "--min-grade"))
+            }
             let request: ClaimRequest = try ClaimRequest(
-                beneficiary: beneficiary, period: period.moments(), policy: chosenPolicy(),
+                beneficiary: beneficiary, period: period.moments(), policy: chosen,
                 at: node.client.clock.now)
             let (consumption, tables) = (try consumption(), try FactorTable.load(factors))
             try NewFile.makePrivateDirectory(out)

@@ -13,7 +13,7 @@ enum DeviceArguments {
         "commissioningDate": "--commissioned", "offTaker": "--off-taker",
         "deviceDescription": "--kind", "dataSource": "--source", "countsFrom": "--counts-from",
         "deemedThrough": "--deemed-through", "deemedCertificates": "--deemed-certificates",
-        "timeZone": "--time-zone",
+        "timeZone": "--time-zone", "panelCapacity": "--panels-kwp",
     ]
 
     /// The hash of the serial number that `--meter` gives.

@@ -6,6 +6,7 @@ import Wire
 /// One option for each detail of a device that can change.
 struct DeviceChanges: ParsableArguments {
     @Option(help: "AC nameplate in kW.") var capacityKw: String?
+    @Option(help: "Peak power of the panels in kWp; 0 for not stated.") var panelsKwp: String?
     @Option(help: "TC110 to TC150.") var type: String?
     @Option(help: "Commissioning date or time in UTC; only before the first reading.")
     var commissioned: Moment?
@@ -23,7 +24,7 @@ struct DeviceChanges: ParsableArguments {
     var source: String?
 
     var isGiven: Bool {
-        [capacityKw, type, latitude, longitude, kind, offTaker, grid, source]
+        [capacityKw, panelsKwp, type, latitude, longitude, kind, offTaker, grid, source]
             .contains { $0 != nil } || commissioned != nil
     }
 
@@ -34,6 +35,7 @@ struct DeviceChanges: ParsableArguments {
         if let commissioned { details.commissioned = commissioned.timestamp.rawValue }
         var revision = DeviceRevision()
         revision.capacity = capacityKw
+        revision.panelCapacity = panelsKwp
         revision.type = type
         revision.latitude = latitude
         revision.longitude = longitude

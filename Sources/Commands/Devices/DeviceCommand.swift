@@ -34,6 +34,7 @@ struct DeviceCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Option(help: "The owner's own id of the device.") var externalId: String
         @Option(help: "AC nameplate in kW.") var capacityKw: String
+        @Option(help: "Peak power of the panels in kWp.") var panelsKwp: String = ""
         @Option(help: "Country code or name, such as KEN or Kenya.") var country: String
         @Option(help: "TC110 to TC150.") var type = "TC120"
         @Option(help: "Commissioning date, YYYY-MM-DD.") var commissioned: String
@@ -48,7 +49,7 @@ struct DeviceCommand: AsyncParsableCommand {
                 measures nothing.
                 """)
         var source = ""
-        @Flag(help: "Connected to the grid.") var grid = false
+        @Flag(inversion: .prefixedNo, help: "Whether it is connected to the grid.") var grid: Bool?
         @Option(help: "Serial number of its meter; only its hash goes on the chain.")
         var meter: String?
         @Option(help: "Date or time before which its energy was certified elsewhere; permanent.")
@@ -65,8 +66,8 @@ struct DeviceCommand: AsyncParsableCommand {
                 ("externalId", externalId), ("latitude", latitude),
                 ("longitude", longitude), ("countryCode", country), ("fuelCode", "ES100"),
                 ("deviceTypeCode", type), ("capacity", capacityKw),
-                ("commissioningDate", commissioned),
-                ("gridInterconnection", grid ? "true" : "false"), ("offTaker", offTaker),
+                ("commissioningDate", commissioned), ("panelCapacity", panelsKwp),
+                ("gridInterconnection", grid?.description ?? ""), ("offTaker", offTaker),
                 ("dataSource", source),
                 ("deviceDescription", kind), ("meterSerial", meter ?? ""),
                 ("countsFrom", countsFrom ?? ""), ("deemedThrough", deemedThrough ?? ""),
@@ -92,9 +93,9 @@ struct DeviceCommand: AsyncParsableCommand {
                 Columns, in any order: externalId, latitude, longitude, countryCode (KEN or \
                 Kenya), fuelCode (ES100), deviceTypeCode (TC110 to TC150), capacity (kW), \
                 commissioningDate; and where known gridInterconnection, offTaker, \
-                deviceDescription, meterSerial, projectName, address, impactStory, countsFrom, \
-                deemedThrough, deemedCertificates, timeZone. drec device template writes a file \
-                to fill in.
+                deviceDescription, panelCapacity (kWp), dataSource, meterSerial, projectName, \
+                address, impactStory, countsFrom, deemedThrough, deemedCertificates, timeZone. \
+                drec device template writes a file to fill in.
 
                 Each row gets a device number or a reason with its line; a bad row never stops \
                 the others. Running the same file again changes nothing; a row that differs from \

@@ -133,6 +133,9 @@ struct ReadPrinter: RowPrinter {
                     + (title?.description ?? "cannot be read, or of an unknown meter")
             }
         }
+        if totals.issuedAfterWaiting > 0 {
+            text += "\n\(totals.issuedAfterWaiting) Wh that waited are issued too."
+        }
         if totals.waitingForApproval > 0 {
             text +=
                 "\n\(totals.waitingWattHours) Wh are issued once a reviewer approves the devices. "

@@ -17,6 +17,7 @@ struct PageCommand: AsyncParsableCommand {
             ("region", RequestField.region.help), ("country", RequestField.country.help),
             ("offTaker", RequestField.offTaker.help), ("deviceKind", RequestField.deviceKind.help),
             ("vintage", "Years with commas."), ("goal", RequestField.goals.help),
+            ("minGrade", RequestField.minGrade.help),
             ("reviewed", "yes for reviewed devices only."), ("forward", "yes for future energy."),
             ("grid", "yes if all devices must be on the grid."),
             ("since", "The earliest year of commissioning."),
@@ -48,6 +49,7 @@ struct PageCommand: AsyncParsableCommand {
             }
             return "\(id)  \(item.name ?? "")  \(item.availableKilowattHours) kWh  "
                 + "\(price ?? "price on request")  by \(item.seller)"
+                + (item.grades ?? []).map { "  \($0)" }.joined()
         }
     }
 }

@@ -27,7 +27,7 @@ struct PlatformDevice: Sendable {
     ]
     private static let offTakers: [ProtoOffTaker: String] = [
         .healthFacility: "Health Facility", .publicSector: "Public Sector",
-        .community: "Off-Grid Community",
+        .community: "Off-Grid Community", .notStated: "Not stated",
     ]
 
     var details: ProtoDeviceDetails { record.value.details }
@@ -47,7 +47,7 @@ struct PlatformDevice: Sendable {
             "offTaker": .string(
                 Self.offTakers[details.offTaker] ?? "\(details.offTaker)".capitalized),
             "deviceDescription": .text(Self.kinds[details.kind]),
-            "gridInterconnection": .flag(details.grid != .offGrid),
+            "gridInterconnection": .flag(details.isOnGrid),
             "dataSource": .string("\(details.source)"),
         ]
     }

@@ -104,13 +104,13 @@ extension PlatformRequest {
         guard try doubts.isEmpty || query.flag("acceptdoubts") else {
             throw ImportProblem(Phrase(sentences: doubts), remedy: .acceptDoubts)
         }
-        var new: ProtoDeviceDetails = after.details
         let old: ProtoDeviceDetails = device.details
+        var new: ProtoDeviceDetails = after.details.completed(from: old)
         new.meterHash = old.meterHash
         new.meterKey = old.meterKey
         new.profileRoot = old.profileRoot
         // The platform's flag cannot say whether export is allowed.
-        if new.grid == before.details.grid { new.grid = old.grid }
+        if after.details.grid == before.details.grid { new.grid = old.grid }
         return new
     }
 

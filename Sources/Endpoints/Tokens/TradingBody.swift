@@ -25,7 +25,7 @@ struct TradingBody {
             let selection: [String: RequestField] = [
                 "kilowattHours": .amount, "vintage": .vintage, "country": .country,
                 "offTaker": .offTaker, "kind": .deviceKind, "madeIn": .country,
-                "madeFor": .offTaker, "madeBy": .deviceKind,
+                "madeFor": .offTaker, "madeBy": .deviceKind, "minGrade": .minGrade,
             ]
             let own: [String: RequestField] =
                 switch self {

@@ -28,7 +28,7 @@ struct ApplicationView {
         view.evidence = papers
         let check: HTML = .check(
             "verified", "yes",
-            tr("I have checked these papers: show the account as verified by us"),
+            tr("I have checked these papers: say so on the account’s public page"),
             isOn: form.values["verified"] == "yes")
         let fields: HTML =
             .hidden("application", "\(applicant.id)") + (applicant.papers.isEmpty ? .empty : check)

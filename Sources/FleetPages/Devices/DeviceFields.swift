@@ -5,6 +5,7 @@ import Intake
 import Ledger
 import Localization
 import Markup
+import PortalKit
 import Primitives
 import Wire
 
@@ -14,10 +15,12 @@ enum DeviceFields {
     private static let kinds: KeyValuePairs<String, ProtoDeviceKind> = [
         "Solar Home System": .solarHomeSystem, "Rooftop Solar": .rooftop, "Mini-Grid": .miniGrid,
         "Micro-Grid": .microGrid, "Irrigation Pump": .irrigationPump,
-        "Behind-the-Meter": .behindTheMeter, "Solar Lantern": .lantern, "Other": .other,
+        "Behind-the-Meter": .behindTheMeter, "Grid-Connected with Export": .gridWithExport,
+        "Stand-Alone Battery": .standAloneBattery, "Solar Lantern": .lantern, "Other": .other,
     ]
     private static let offTakers: KeyValuePairs<String, ProtoOffTaker> = [
         "Residential": .residential, "Community": .community, "School": .school,
+        "Education": .education,
         "Health Facility": .healthFacility, "Commercial": .commercial, "Industrial": .industrial,
         "Agriculture": .agriculture, "Public Sector": .publicSector, "Utility": .utility,
     ]
@@ -79,8 +82,35 @@ enum DeviceFields {
         ]
     }
 
+    private static var panels: HTML.FormField {
+        .init("panelCapacity", tr("Panels’ peak power, kWp"), isRequired: false)
+    }
+
+    private static func source(blank: Phrase) -> HTML.FormField {
+        .init(
+            "dataSource", tr("Its readings come from"),
+            .choice(ProtoDataSource.options(or: blank.localized)), isRequired: false)
+    }
+
+    /// The changeable details that registration does not require.
+    static var further: [HTML.FormField] {
+        let unchanged: Phrase = Phrase("Unchanged")
+        let types: [(String, String)] = [
+            ("", unchanged), ("TC110", Phrase("Ground-mounted")), ("TC120", Phrase("Roof-mounted")),
+            ("TC130", Phrase("Floating")), ("TC140", Phrase("A group of devices")),
+            ("TC150", Phrase("Concentrating")),
+        ].map { ($0, $1.localized) }
+        return [
+            panels,
+            .init(
+                "grid", tr("Grid"), .choice(of: ProtoGridConnection.self, or: unchanged.localized)),
+            source(blank: unchanged), .init("deviceTypeCode", tr("Technology"), .choice(types)),
+        ]
+    }
+
     static var optional: [HTML.FormField] {
         [
+            panels, source(blank: Phrase("Please choose")),
             .init(
                 "meterSerial", tr("Meter’s serial number"),
                 hint: tr("Only a hash of it is published. A meter can be registered once."),
@@ -129,7 +159,11 @@ enum DeviceFields {
         if let day = try start("commissioningDate", values, now: now) {
             details.commissioned = day.rawValue
         }
+        if let grid = ProtoGridConnection(typed: values["grid"]) { details.grid = grid }
+        if let source = ProtoDataSource(typed: values["dataSource"]) { details.source = source }
         var revision = DeviceRevision()
+        revision.panelCapacity = try cell("panelCapacity", values)
+        revision.type = values.filled("deviceTypeCode")
         revision.capacity = try cell("capacity", values)
         revision.latitude = try cell("latitude", values)
         revision.longitude = try cell("longitude", values)
@@ -170,14 +204,16 @@ enum DeviceFields {
     private static func cell(_ name: String, _ values: FormValues) throws -> String? {
         guard let text = values.filled(name) else { return nil }
         if name == "countryCode" { return Country.named(text)?.code.description ?? text }
-        guard ["capacity", "latitude", "longitude"].contains(name) else { return text }
+        guard ["capacity", "panelCapacity", "latitude", "longitude"].contains(name) else {
+            return text
+        }
         let digits: String
         do {
             digits = try LocalNumber.canonical(text)
         } catch {
             // The importer also knows units and compass points, and explains all else.
             guard case .ambiguous(_, let fraction) = error else { return text }
-            guard name != "capacity" else { throw problem(name, error.phrase) }
+            guard name.hasSuffix("itude") else { throw problem(name, error.phrase) }
             digits = fraction
         }
         return LocalNumber.text(decimal: digits, in: .plain)

@@ -54,7 +54,7 @@ struct DeviceForms {
     }
 
     private var revision: HTML {
-        var fields = DeviceFields.revisable(blank: Phrase("Unchanged"))
+        var fields = DeviceFields.revisable(blank: Phrase("Unchanged")) + DeviceFields.further
         var notes = [tr("Empty fields stay as they are. The country cannot be changed.")]
         if mayChangeCommissioning || problems["commissioningDate"] != nil {
             fields.append(DeviceFields.commissioning)

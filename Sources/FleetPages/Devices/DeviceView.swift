@@ -73,6 +73,12 @@ struct DeviceView {
             (tr("Latitude"), degrees(device.latitudeHundredths)),
             (tr("Longitude"), degrees(device.longitudeHundredths)),
             (tr("Capacity"), "\(decimal: device.capacityWatts.thousandth) kW"),
+            (
+                tr("Panels’ peak power"),
+                HTML(ProtoDeviceDetails.phrase(panelWatts: device.panelWatts))
+            ),
+            (tr("Grid"), HTML(device.gridConnection.phrase)),
+            (tr("Its readings come from"), HTML(device.dataSource.phrase)),
             (tr("Commissioning date"), .date(device.commissioned)),
             (energyLabel, "\(grouped: device.wattHours / WattHours.perDREC) kWh"),
         ]

@@ -27,11 +27,11 @@ struct DeviceReviewView {
         if !found.assumedColumns.isEmpty {
             tasks.append(
                 .task(
-                    .warning, .waiting, tr("Some values were guessed"),
+                    .warning, .waiting, tr("Some details are not stated"),
                     tr(
                         """
-                        The file lacks {columns}. The guesses below will be public, so add a \
-                        column if one is wrong.
+                        The file lacks {columns}. Buyers search by these details, so add them if \
+                        you know them.
                         """,
                         ["columns": list(found.assumedColumns)])))
         }

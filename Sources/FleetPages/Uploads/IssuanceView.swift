@@ -14,7 +14,7 @@ struct IssuanceView {
     /// Withdrawals, reservations and unchecked rows each move the number that is finally issued.
     private var isExact: Bool {
         found.counts[.unchecked] == nil && found.corrections.before == 0
-            && !found.issuance.hasReservations && found.issuance.dependsOnApprovals != true
+            && !found.issuance.hasReservations && found.issuance.waitingWattHours == nil
     }
 
     var html: HTML {
@@ -22,7 +22,8 @@ struct IssuanceView {
             guard let count = found.counts[outcome].map(HTML.init(count:)) else { return nil }
             return (outcome.label, outcome == .refused ? .link("#problems", count) : count)
         }
-        let sign = found.counts[.unchecked] != nil ? "≥ " : isExact ? "" : "≈ "
+        let isLowerBound = found.counts[.unchecked] != nil || found.issuance.waitingWattHours != nil
+        let sign = isLowerBound ? "≥ " : isExact ? "" : "≈ "
         return """
             <section class="sticky stack"><div><h2>\(tr("What will be issued"))</h2>
             <p class="number">\(sign)\(grouped: found.issuance.drecs)\(HTML.small(tr("D-RECs")))</p>
@@ -42,8 +43,9 @@ struct IssuanceView {
         if found.issuance.hasReservations {
             sentences.append(tr("Reserved energy is issued to its buyer."))
         }
-        if found.issuance.dependsOnApprovals == true {
-            sentences.append(tr("The devices’ approvals decide what is issued, and its grade."))
+        if found.issuance.waitingWattHours != nil {
+            sentences.append(
+                tr("Beyond a small allowance, energy waits until a reviewer approves its device."))
         }
         return .sentences(sentences)
     }
@@ -66,6 +68,7 @@ struct IssuanceView {
             (tr("From earlier readings"), issued.broughtForward),
             (tr("Carried forward"), issued.carriedForward),
             (tr("Issued after a check"), issued.heldWattHours),
+            (tr("Needs an approval"), issued.waitingWattHours ?? 0),
         ]
         facts += energies.filter { $1 > 0 }.map { ($0, "\(decimal: $1.thousandth)\u{A0}kWh") }
         if found.corrections.before > 0 {

@@ -88,6 +88,7 @@ enum DeviceColumns {
     }
 
     static func grid(_ text: String) throws(ValueProblem) -> ProtoGridConnection {
+        guard isStated(text) else { return .notStated }
         do {
             return try TypedValue.flag(text) ? .captive : .offGrid
         } catch {
@@ -117,7 +118,7 @@ enum DeviceColumns {
     private static let offTakerKeys = keyed(offTakers)
 
     static func offTaker(_ text: String) throws(ValueProblem) -> ProtoOffTaker {
-        guard !text.isEmpty else { return .community }
+        guard isStated(text) else { return .notStated }
         guard let offTaker = offTakerKeys[text.nameKey] else {
             throw ValueProblem(
                 text, isNotAmong: offTakers.keys.sorted())
@@ -127,8 +128,9 @@ enum DeviceColumns {
 
     /// Where energy is told from: devices that measure nothing tell payments.
     static func source(_ text: String) throws(ValueProblem) -> ProtoDataSource {
+        guard isStated(text) else { return .notStated }
         let names: [String: ProtoDataSource] = [
-            "": .platform, "platform": .platform, "smartmeter": .smartMeter,
+            "platform": .platform, "smartmeter": .smartMeter,
             "inverter": .inverter, "chargecontroller": .chargeController, "manual": .manual,
             "paymentevent": .paymentEvent, "paymentevents": .paymentEvent,
             "payments": .paymentEvent,
@@ -157,12 +159,14 @@ enum DeviceColumns {
     private static let kindKeys = keyed(kinds)
     private static let groundMount = "Ground Mount Solar"
 
-    static func kind(
-        _ text: String, watts: Watts, grid: ProtoGridConnection
-    ) throws(ValueProblem) -> ProtoDeviceKind {
+    static func kind(_ text: String, grid: ProtoGridConnection) throws(ValueProblem)
+        -> ProtoDeviceKind
+    {
+        guard isStated(text) else { return .notStated }
         let key = text.nameKey
-        if text.isEmpty { return kind(watts: watts, grid: grid) }
-        if key == groundMount.nameKey { return grid == .offGrid ? .miniGrid : .behindTheMeter }
+        if key == groundMount.nameKey {
+            return grid == .notStated ? .notStated : grid == .offGrid ? .miniGrid : .behindTheMeter
+        }
         guard let kind = kindKeys[key] else {
             throw ValueProblem(
                 text, isNotAmong: (kinds.keys + [groundMount]).sorted())
@@ -170,15 +174,8 @@ enum DeviceColumns {
         return kind
     }
 
-    /// What a device without description is taken for.
-    private static func kind(watts: Watts, grid: ProtoGridConnection) -> ProtoDeviceKind {
-        switch (grid, watts.rawValue) {
-        case (.offGrid, ...10): .lantern
-        case (.offGrid, ...1_000): .solarHomeSystem
-        case (.offGrid, ...10_000): .microGrid
-        case (.offGrid, _): .miniGrid
-        default: .rooftop
-        }
+    private static func isStated(_ text: String) -> Bool {
+        !text.isEmpty && text.nameKey != "notstated"
     }
 
     /// Decimal degrees to hundredths, halves away from zero; to half degrees when `isCoarse`.

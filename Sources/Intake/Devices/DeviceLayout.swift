@@ -14,7 +14,7 @@ package struct DeviceLayout: RowLayout {
         case impactStory, qualityLabels, deviceDescription, energyStorage, energyStorageCapacity
         case sdgBenefits = "SDGBenefits"
         case meterSerial, dataSource, countsFrom, deemedThrough, deemedCertificates, timeZone
-        case organizationId, client
+        case organizationId, client, panelCapacity
 
         static let mandatory: [Column] = [
             .externalId, .latitude, .longitude, .countryCode, .capacity, .commissioningDate,
@@ -27,10 +27,15 @@ package struct DeviceLayout: RowLayout {
             ],
             .latitude: ["lat"], .longitude: ["lon", "lng", "long"], .countryCode: ["country"],
             .capacity: [
-                "sizeinkw", "sizekw", "size", "kw", "kwp", "capacitykw", "capacitykwp", "power",
-                "powerkw", "powerkwp", "peakpower", "peakpowerkwp", "installedcapacity",
-                "installedcapacitykw", "installedcapacitykwp", "ratedpower", "ratedpowerkw",
-                "nominalpower", "nominalpowerkw", "systemsize", "systemsizekw", "systemsizekwp",
+                "sizeinkw", "sizekw", "size", "kw", "capacitykw", "power", "powerkw",
+                "installedcapacity", "installedcapacitykw", "ratedpower", "ratedpowerkw",
+                "nominalpower", "nominalpowerkw", "systemsize", "systemsizekw", "accapacity",
+                "accapacitykw", "inverterkw", "invertercapacity", "invertercapacitykw", "kwac",
+            ],
+            .panelCapacity: [
+                "kwp", "capacitykwp", "powerkwp", "peakpower", "peakpowerkwp",
+                "installedcapacitykwp", "systemsizekwp", "panelskwp", "panelcapacitykwp",
+                "dccapacity", "dccapacitykwp", "kwdc",
             ],
             .commissioningDate: [
                 "workssince", "commissioned", "commissionedon", "installed", "installedon",
@@ -46,7 +51,10 @@ package struct DeviceLayout: RowLayout {
             ],
             .fuelCode: ["fuel", "fueltype", "energysource", "fuelsource"],
             .organizationId: ["organisationid"], .client: ColumnRole.clientNames,
-            .gridInterconnection: ["connectedtothegrid", "grid", "ongrid"],
+            .gridInterconnection: [
+                "connectedtothegrid", "connectedtogrid", "grid", "ongrid", "gridconnected",
+                "gridconnection", "gridtied",
+            ],
             .meterSerial: [
                 "serialnumberofitsmeter", "serialnumber", "meter", "meterno", "meternumber",
             ],
@@ -92,6 +100,10 @@ package struct DeviceLayout: RowLayout {
                 keys.firstIndex(of: column.rawValue.nameKey)
                 ?? keys.firstIndex { others.contains($0) }
         }
+        // Owners of small systems often know only one size, which then serves as the capacity.
+        if places[.capacity] == nil {
+            places[.capacity] = places.removeValue(forKey: .panelCapacity)
+        }
         let missing = Column.mandatory.filter { places[$0] == nil }
         guard missing.isEmpty else {
             throw .missingColumns(
@@ -107,9 +119,10 @@ package struct DeviceLayout: RowLayout {
             .filter { !$0.isEmpty && $0.nameKey != "reason" }
     }
 
-    /// What every device has and the file does not tell: the likeliest is taken.
-    var assumed: [String] {
-        [Column.deviceDescription, .offTaker].filter { places[$0] == nil }.map(\.rawValue)
+    /// The missing columns by which buyers search.
+    var unstated: [String] {
+        [Column.deviceDescription, .offTaker, .gridInterconnection].filter { places[$0] == nil }
+            .map(\.rawValue)
     }
 
     /// What a row says of the day on which its device began, as it is written.
@@ -143,6 +156,9 @@ package struct DeviceLayout: RowLayout {
             try DeviceColumns.code(text.isEmpty ? "TC120" : text, prefix: "TC")
         }
         details.capacityWatts = try value(.capacity, DeviceColumns.watts).rawValue
+        if !text(.panelCapacity, of: record).isEmpty {
+            details.panelWatts = try value(.panelCapacity, DeviceColumns.watts).rawValue
+        }
         let dates = dates
         details.commissioned = try value(.commissioningDate) { text throws(ValueProblem) in
             try DeviceColumns.day(text, dates)
@@ -152,10 +168,10 @@ package struct DeviceLayout: RowLayout {
         details.source = try value(.dataSource, DeviceColumns.source)
         let (watts, grid) = (Watts(details.capacityWatts), details.grid)
         details.kind = try value(.deviceDescription) { text throws(ValueProblem) in
-            try DeviceColumns.kind(text, watts: watts, grid: grid)
+            try DeviceColumns.kind(text, grid: grid)
         }
         // The flag cannot say that export is allowed; this description does.
-        if details.kind == .gridWithExport, grid == .captive { details.grid = .exportAllowed }
+        if details.kind == .gridWithExport, grid != .offGrid { details.grid = .exportAllowed }
         let isCoarse =
             details.kind == .solarHomeSystem || details.offTaker == .residential
             || watts < DeviceColumns.finePosition

@@ -23,7 +23,7 @@ package struct DeviceRow: Hashable, Sendable {
         profile.first { $0.name == "externalId" }?.value ?? externalID.text
     }
     /// What goes on the chain, without meter and profile root.
-    package let details: ProtoDeviceDetails
+    package var details: ProtoDeviceDetails
     /// What stays beside the chain: the columns that ``details`` has not, or has only rounded or
     /// mapped, in the platform's order and without blank ones.
     package let profile: [ProfileField]

@@ -61,7 +61,9 @@ extension PlatformFields {
         cells["externalId"] = id.text
         cells["capacity"] = "\(try number("capacity", places: 3))e-3"
         cells["commissioningDate"] = try time("commissioningDate").description
-        cells["gridInterconnection"] = try flag("gridInterconnection").description
+        if cells["gridInterconnection"] != nil {
+            cells["gridInterconnection"] = try flag("gridInterconnection").description
+        }
         if (try? DeviceColumns.source(cells["dataSource"] ?? "")) == nil {
             cells["dataSource"] = nil
         }

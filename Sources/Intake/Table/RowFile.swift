@@ -105,7 +105,7 @@ extension RowFile where Layout == DeviceLayout {
     /// Names of columns that are not read, once the header was.
     package var unusedColumns: [String] { layout?.unused ?? [] }
     /// What the file does not tell of its devices, so that the likeliest is taken.
-    package var assumedColumns: [String] { layout?.assumed ?? [] }
+    package var unstatedColumns: [String] { layout?.unstated ?? [] }
 
     /// A file of devices in the platform's bulk-upload columns, or in words that people have for
     /// them.

@@ -5,13 +5,16 @@ extension ProtoParameters {
     /// The time that a running network gives its devices to be approved.
     package static let approvalNoticeSeconds: UInt64 = 180 * Timestamp.secondsPerDay
 
-    /// The same with the settings of a network whose certificates are meant to be sold.
+    /// The same with the settings of a network whose certificates are meant to be sold. Settings
+    /// that the initiative has already chosen stay.
     package func forProduction(from start: Timestamp) -> ProtoParameters {
         var parameters: ProtoParameters = self
-        if approvalsFrom == 0 { parameters.approvalsFrom = Swift.max(1, start.rawValue) }
-        parameters.accountAllowanceWh = 1_000_000
-        parameters.sponsorAllowanceWh = 100_000_000
-        parameters.reviewerWatts = 10_000_000
+        if approvalsFrom == 0 {
+            parameters.approvalsFrom = Swift.max(1, start.rawValue)
+            parameters.accountAllowanceWh = 1_000_000
+            parameters.sponsorAllowanceWh = 100_000_000
+        }
+        if reviewerWatts == 0 { parameters.reviewerWatts = 10_000_000 }
         return parameters
     }
 

@@ -222,6 +222,7 @@ extension BlockExecution {
         guard details.grid.isKnown, details.offTaker.isKnown, details.source.isKnown else {
             throw Refusal(.gridConnectionInvalid, "details.grid")
         }
+        try checkLaterDetails(details)
         guard (-9_000...9_000).contains(details.latitudeE2),
             (-18_000...18_000).contains(details.longitudeE2)
         else { throw Refusal(.positionInvalid, "details.latitude_e2") }
@@ -232,6 +233,16 @@ extension BlockExecution {
         try checkCommitment(details.meterHash, "details.meter_hash")
         try checkCommitment(details.profileRoot, "details.profile_root")
         try checkMeterKey(details.meterKey, "details.meter_key")
+    }
+
+    private func checkLaterDetails(_ details: ProtoDeviceDetails) throws {
+        if !hasRules9, details != details.forOlderRules { try requireRules(9, "details") }
+        let limit: UInt64 = LedgerLimits.panelWatts
+        guard details.panelWatts <= limit else {
+            throw Refusal(
+                .capacityOutOfRange, "details.panel_watts", "\(details.panelWatts) W.", limit: limit
+            )
+        }
     }
 
     private func checkMeterKey(_ key: Data, _ field: String) throws {

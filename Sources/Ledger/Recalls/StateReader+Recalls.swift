@@ -43,3 +43,18 @@ extension StateReader {
         try first(atOrAfter: .recalled(series, by: 0), upTo: .recalled(series, by: .max)) != nil
     }
 }
+
+extension ProtoRecallStatus {
+    /// Whether a recall waits for an account: for the initiative's decision on an appeal, or for a
+    /// reviewer to confirm it or to finish its marking.
+    ///
+    /// - Parameter mayJudge: whether the account may recall, and is independent of another one.
+    package func awaits(
+        _ account: AccountID, isWhollyMarked: Bool, opener: AccountID, producer: AccountID,
+        mayJudge: (AccountID) throws -> Bool
+    ) rethrows -> Bool {
+        guard account != .initiative else { return self == .appealed }
+        guard !isWhollyMarked, self == .open || isContestable else { return false }
+        return try mayJudge(producer) && (self != .open || mayJudge(opener))
+    }
+}

@@ -16,6 +16,7 @@ struct ListingIndex {
         case offTaker(ProtoOffTaker)
         case kind(ProtoDeviceKind)
         case vintage(UInt32)
+        case grade(ProtoGrade)
         case goal(DevelopmentGoal)
     }
 
@@ -68,9 +69,10 @@ struct ListingIndex {
             listing.offer != nil || listing.devices.all.count > 0
         else { return terms }
         var origins: OriginFilter = listing.devices.origins
-        origins.vintages = Set(listing.available.keys)
+        origins.vintages = Set(listing.available.vintages)
         terms.formUnion(
             groups(origins, listing.page?.presentation.goals ?? [], listing.sellsForward).joined())
+        terms.formUnion(listing.grades.map(Term.grade))
         if listing.devices.areReviewed { terms.insert(.reviewed) }
         if listing.devices.areOnGrid { terms.insert(.onGrid) }
         return terms.union([.listed, .firstYear(listing.devices.firstYear)])
@@ -88,9 +90,11 @@ struct ListingIndex {
 
     /// A search for sellers also finds their pages that the market hides.
     mutating func search(_ query: MarketQuery) -> MarketResults {
+        let grades: [ProtoGrade] = ProtoGrade.allCases.filter { query.origin.accepts($0) }
         let groups: [[Term]] =
             Self.groups(query.origin, query.goals, query.isForward) + [
                 query.isReviewed ? [.reviewed] : [], query.isOnGrid ? [.onGrid] : [],
+                query.origin.minGrade == nil ? [] : grades.map(Term.grade),
                 query.sellers.isEmpty ? [.listed] : query.sellers.map(Term.seller),
             ]
         var conditions: [[Slots]] = groups.filter { !$0.isEmpty }.map {
@@ -148,7 +152,7 @@ struct ListingIndex {
             case .offTaker(let offTaker): all.offTakers.insert(offTaker)
             case .kind(let kind): all.kinds.insert(kind)
             case .vintage(let vintage): all.vintages.insert(vintage)
-            case .listed, .reviewed, .forward, .seller, .goal, .onGrid, .firstYear: break
+            case .listed, .reviewed, .forward, .seller, .goal, .onGrid, .firstYear, .grade: break
             }
         }
         all.regions = Set(Region.allCases.filter { !$0.countries.isDisjoint(with: all.countries) })

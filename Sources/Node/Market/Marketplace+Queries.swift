@@ -30,18 +30,18 @@ extension Marketplace: MarketGateway {
 
     /// A card of a mixed project shows only the energy that the filters accept.
     private func available(_ listing: MarketListing, _ origin: OriginFilter) async throws
-        -> [UInt32: UInt64]
+        -> MarketListing.Stock
     {
         var common: OriginFilter? = origin.narrowing(listing.devices.origins)
         common?.vintages = []
-        guard common != listing.devices.origins, !listing.available.isEmpty,
+        common?.minGrade = nil
+        guard common != listing.devices.origins, listing.kilowattHours > 0,
             let stock = stocks[listing.seller.id]
-        else { return listing.available.filter { origin.accepts(vintage: $0.key) } }
+        else { return listing.available.accepted(by: origin) }
         return try await vault.gateway.read { access in
-            try access.parts(
-                of: stock.energy.drecs(of: listing.number).intersecting(stock.sellable),
-                from: origin
-            ).byVintage
+            let all: [DRECRange] = stock.energy.drecs(of: listing.number).intersecting(
+                stock.sellable)
+            return try access.stock(of: access.parts(of: all, from: origin))
         }
     }
 

@@ -112,12 +112,13 @@ struct SellerStock: Sendable {
             return self
         }
         var stock: SellerStock = self
-        stock.listings = pages.map { page in
+        stock.listings = try pages.map { page in
             let number: LogIndex = page.record.number
             var listing: MarketListing = MarketListing(
                 number, seller: account, page: page, devices: devices[number] ?? .init())
             if page.presentation.sellsSpot, account.value.status == .active {
-                listing.available = energy.drecs(of: number).intersecting(sellable).byVintage
+                listing.available = try access.stock(
+                    of: energy.drecs(of: number).intersecting(sellable))
             }
             return listing
         }
@@ -134,15 +135,10 @@ struct SellerStock: Sendable {
             var listing: MarketListing = MarketListing(
                 offer.entry, seller: account, page: pages.first { owners == [$0.record.number] },
                 devices: facts)
-            (listing.offer, listing.available) = (offer, [range].byVintage)
+            listing.offer = offer
+            listing.available = try access.stock(of: [range])
             stock.listings.append(listing)
         }
         return stock
-    }
-}
-
-extension [DRECRange] {
-    var byVintage: [UInt32: UInt64] {
-        reduce(into: [:]) { $0[$1.series.vintage, default: 0] += $1.count }
     }
 }

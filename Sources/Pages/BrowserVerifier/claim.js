@@ -1,5 +1,6 @@
 // Reads and validates a report's claim.json and declared.json.
 import { Refused, asBytes, isEqual, need, order } from "./bytes.js";
+import { GRADES } from "./mints.js";
 import { isBefore } from "./ranges.js";
 import { canonical, parseJSON } from "./strict-json.js";
 
@@ -9,7 +10,8 @@ import { canonical, parseJSON } from "./strict-json.js";
  * @typedef {{average?: number, residual?: number}} Factors
  * @typedef {Interval & Factors & {name: string, country: string, runs: Run[]}} Site
  * @typedef {{name: string, markets: string[][], maxPlantYears?: number, daysBefore: number,
- *   daysAfter: number, offGrid: boolean, derived: boolean, unregistered: boolean}} Policy
+ *   daysAfter: number, offGrid: boolean, derived: boolean, unregistered: boolean,
+ *   minGrade?: string}} Policy
  * @typedef {Interval & {beneficiary: string, restates: string[], policy: Policy,
  *   sites: Site[]}} Claim
  * @typedef {{format: number,
@@ -78,7 +80,7 @@ const CLAIM_SHAPE = objectShape({
     name: NAME_SHAPE, markets: listShape(listShape(COUNTRY_SHAPE)),
     maxPlantYears: optional(integerShape(0, 1000)), daysBefore: integerShape(0, 1000),
     daysAfter: integerShape(0, 1000), offGrid: FLAG_SHAPE, derived: FLAG_SHAPE,
-    unregistered: FLAG_SHAPE,
+    unregistered: FLAG_SHAPE, minGrade: optional(valueShape((value) => GRADES.includes(value))),
   }),
   sites: listShape(objectShape({
     name: NAME_SHAPE, country: COUNTRY_SHAPE, start: integerShape(0), end: integerShape(0),

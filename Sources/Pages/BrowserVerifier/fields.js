@@ -344,7 +344,7 @@ export const MESSAGES = {
     5: ["capacityWatts", "u64"], 6: ["commissioned", "u64"], 7: ["grid", "enum"],
     8: ["offTaker", "enum"], 9: ["source", "enum"], 10: ["latitudeE2", "u32"],
     11: ["longitudeE2", "u32"], 12: ["meterHash", "bytes"], 13: ["meterKey", "bytes"],
-    14: ["profileRoot", "bytes"],
+    14: ["profileRoot", "bytes"], 15: ["panelWatts", "u64"],
   },
   Attestation: {
     1: ["account", "u64"], 2: ["entry", "u64"], 3: ["revokedAt", "u64"],

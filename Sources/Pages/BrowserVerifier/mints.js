@@ -6,7 +6,7 @@ import { bySpan, isSameSeries, joinedSpans, spanIn } from "./ranges.js";
 
 const ATTESTED = 3;
 /** From the weakest to the strongest. */
-const GRADES = ["declared", "reviewed", "signed", "attested"];
+export const GRADES = ["declared", "reviewed", "signed", "attested"];
 /** By the number that a project's leaf states. */
 const STATED_GRADES = { 0: "declared", 2: "reviewed", 3: "signed" };
 

@@ -62,10 +62,12 @@ export function provenClaims({ account, claims }, state) {
   });
 }
 
-/** The proof of an account or a device is of the sixth version only if it has a field of it. */
-export function needVersionOfOrigin({ version, entries, device }) {
-  need(version !== 6 || [...entries.values()].some((entry) => versionOf(entry) === 6)
-    || (device !== undefined && hasFieldOf(6, DEVICE, device)),
+/** The proof of an account or a device is of version 6 or 9 only if it has a field of it. */
+export function needVersionOfOrigin({ subject, version, entries, device, revisions }) {
+  const leaves = revisions ?? (device === undefined ? [] : [device]);
+  need(![6, 9].includes(version) || subject.kind === "claims"
+    || [...entries.values()].some((entry) => versionOf(entry) === version)
+    || leaves.some((leaf) => hasFieldOf(version, DEVICE, leaf)),
   "an older version of the format can express all of this");
 }
 

@@ -118,10 +118,10 @@ export function isPart({ kind }) {
 
 function subjectAndDepth(value, version) {
   const named = value instanceof Map ? value.get("kind") : null;
-  if (version === 8 || (version === 9 && named === "energy")) {
+  if (version === 8 || (version === 9 && isPart({ kind: named }))) {
     return partSubject(...members(value, "kind", "id"));
   }
-  if (version === 9 && named !== "drecs" && named !== "redemption") {
+  if (version === 9 && !["drecs", "redemption", "device"].includes(named)) {
     return claimsSubject(...members(value, "kind", "id"));
   }
   if (version < 6 || !(value instanceof Map) || !value.has("depth")) {

@@ -1,6 +1,7 @@
 // Computes report.json. An unknown value is `undefined`, which JSON leaves out.
 import { demandOf, hourAt, matchedIn, proportion, slotOf } from "./claim-markets.js";
 import { HOUR_SECONDS, endOfRun, sortedBy, sumOf } from "./claim.js";
+import { GRADES } from "./mints.js";
 import { timeText, told } from "./statement.js";
 
 /** @import {Declared, Interval, Run, Site} from "./claim.js" */
@@ -137,11 +138,17 @@ function impactReport(tally, declared) {
       return factor === undefined ? origin
         : { ...origin, factor, source, avoided: proportion(origin.wattHours, factor, 1e6) };
     });
+  const series = Array.from(tally.series.values(), labelled);
+  const grades = GRADES.map((grade) => ({
+    grade, wattHours: sumOf(series, (one) => (one.grade === grade ? one.wattHours : 0)),
+  })).filter(({ wattHours }) => wattHours > 0);
+  const hasGrades = declared.format > 1;
   const avoided = origins.flatMap((origin) => origin.avoided ?? []);
   return {
     origins, avoided: avoided.length > 0 ? sumOf(avoided) : undefined,
     withoutFactor: sumOf(origins, (one) => (one.factor === undefined ? one.wattHours : 0)),
-    devices: tally.devices.size, series: Array.from(tally.series.values(), labelled), projects,
+    devices: tally.devices.size, projects, grades: hasGrades ? grades : undefined,
+    series: hasGrades ? series : series.map((one) => ({ ...one, grade: undefined })),
     goals: [...new Set(projects.flatMap(({ goals }) => goals))].sort((one, other) => one - other),
     peopleServed: sumOf(projects, ({ peopleServed }) => peopleServed),
   };

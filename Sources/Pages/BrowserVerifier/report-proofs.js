@@ -26,6 +26,7 @@ import { FAULTS, isEstimated, runText, standingPartsOf } from "./verified.js";
  * @property {number} wattHours
  * @property {string} series
  * @property {string} country
+ * @property {string} grade
  * @property {number} year of commissioning
  * @property {Revision} revision
  * @property {Redemption} redemption
@@ -173,7 +174,7 @@ export class ProofParts {
 
   /** @type {(replay: object) => Pieces[]} */
   #piecesOf(replay) {
-    const [{ country }] = projectsOf(replay);
+    const [{ country, grade }] = projectsOf(replay);
     const series = `DREC${replay.ranges[0].project}-${replay.ranges[0].vintage}`;
     const valid = standingPartsOf(replay).parts.filter(({ verdict }) => !FAULTS.includes(verdict))
       .flatMap((part) => this.#withoutDoubted(part.range).map((range) => ({ ...part, range })));
@@ -186,7 +187,7 @@ export class ProofParts {
         const revisions = this.devices.get(read.device);
         const revision = revisions.findLast((one) => one.effective <= window.start) ?? revisions[0];
         return {
-          read, window, offset, wattHours: Number(end - offset), series, country,
+          read, window, offset, wattHours: Number(end - offset), series, country, grade,
           year: revisions.at(-1).year, revision,
           hasSlots: this.format === 1 || read.recordEnd - read.recordStart <= LONGEST_MONTHLY,
           redemption: this.redemptions.get(lot.entry),

@@ -1,6 +1,7 @@
 // Applies a claim's policy to the proved energy, and sums it up.
 import { ensured } from "./claim-markets.js";
 import { DAY_SECONDS, ZONE_SECONDS } from "./claim.js";
+import { GRADES } from "./mints.js";
 
 /** @import {Claim} from "./claim.js" */
 /** @import {Market} from "./claim-markets.js" */
@@ -14,7 +15,10 @@ export class Tally {
   devices = new Set();
   /** @type {Map<string, Impact & {kind: string, offTaker: string, grid: boolean}>} */
   origins = new Map();
-  /** @type {Map<string, Impact & {series: string, firstYear: number, lastYear: number}>} */
+  /**
+   * @type {Map<string,
+   *   Impact & {series: string, grade: string, firstYear: number, lastYear: number}>}
+   */
   series = new Map();
 
   /**
@@ -47,7 +51,7 @@ export class Tally {
   }
 
   /** @type {(pieces: Pieces, market: Market) => boolean} */
-  #isEligible({ window, year, revision, redemption, isDerived, isRegistered }, market) {
+  #isEligible({ window, year, revision, redemption, isDerived, isRegistered, grade }, market) {
     const { policy } = this;
     const start = market.start - policy.daysBefore * DAY_SECONDS;
     const end = market.end + policy.daysAfter * DAY_SECONDS;
@@ -57,6 +61,7 @@ export class Tally {
       && start - ZONE_SECONDS <= window.start && window.end <= end + ZONE_SECONDS
       && this.lastYear - year <= (policy.maxPlantYears ?? Infinity)
       && (revision.grid || policy.offGrid) && (!isDerived || policy.derived)
+      && GRADES.indexOf(grade) >= GRADES.indexOf(policy.minGrade)
       && (isRegistered || policy.unregistered);
   }
 
@@ -78,12 +83,13 @@ export class Tally {
   }
 
   /** @param {Pieces} pieces */
-  #addImpact({ read, wattHours, series, country, year, revision: { kind, offTaker, grid } }) {
+  #addImpact({ read, wattHours, series, country, year, grade, revision }) {
+    const { kind, offTaker, grid } = revision;
     const empty = () => ({ country, wattHours: 0, devices: new Set() });
     const origin = ensured(this.origins, `${country} ${kind} ${offTaker} ${grid}`,
       () => ({ ...empty(), kind, offTaker, grid }));
     const pool = ensured(this.series, series,
-      () => ({ ...empty(), series, firstYear: year, lastYear: year }));
+      () => ({ ...empty(), series, grade, firstYear: year, lastYear: year }));
     pool.firstYear = Math.min(pool.firstYear, year);
     pool.lastYear = Math.max(pool.lastYear, year);
     for (const impact of [origin, pool]) {

@@ -27,6 +27,7 @@ const ACCOUNT_STATUSES = ["unknown", "pending", "active", "suspended"];
 const DEVICE_KINDS = [
   "unknown", "solar home system", "mini-grid", "micro-grid", "irrigation pump",
   "stand-alone battery", "rooftop", "behind the meter", "grid with export", "lantern", "other",
+  "not stated",
 ];
 const DEVICE_STATUSES = ["unknown", "active", "closed"];
 const LOT_STATUSES = ["unknown", "active", "listed", "registry locked", "redeemed", "retired"];

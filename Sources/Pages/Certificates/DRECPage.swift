@@ -37,6 +37,9 @@ struct DRECPage: Sendable {
         let origin = Story.origin(of: record, country: project?.value.country)
         let isOne = range.count == 1
         let verdict = try await StandingBanner(record, names: &names)
+        let evidence = try await EvidenceCards(
+            record, grade: project?.value.effectiveGrade ?? .declared, gateway)
+        let presented = try await evidence.project()
         let life = try await Timeline([record]).list(names: &names)
         let claims = ClaimTable(readings: record.sources.map(\.read), network: gateway.network.hash)
         return Page(
@@ -50,9 +53,10 @@ struct DRECPage: Sendable {
                 </section>
                 <section class="w5">
                 <h2>\(isOne ? tr("About this certificate") : tr("About these certificates"))</h2>
-                \(try await about(record, project, &names))\
+                \(try await about(record, project, presented: presented, &names))\
                 <details><summary>\(tr("Proof file, hashes and JSON"))</summary>
                 \(try await facts(record, &names))</details></section></div>
+                \(evidence.ladder)\(try await evidence.vouchers(&names))\
                 \(claims.html(all: "/v1/drecs/\(range)/provenance"))\
                 <details><summary>\(tr("Where each watt-hour came from and went"))</summary>
                 \(try await lineage(record, &names))
@@ -71,7 +75,8 @@ struct DRECPage: Sendable {
 
     /// The facts that buyers look for.
     private func about(
-        _ record: ProvenanceRecord, _ project: ProjectRecord?, _ names: inout AccountNames
+        _ record: ProvenanceRecord, _ project: ProjectRecord?, presented: HTML,
+        _ names: inout AccountNames
     ) async throws -> HTML {
         let range = record.range
         let (devices, isCut) = (record.devices, !record.isOriginComplete)
@@ -100,9 +105,9 @@ struct DRECPage: Sendable {
                 HTML(project.map { Words.country($0.value.country) } ?? "")
             ),
             (tr("Year"), HTML(String(range.series.vintage))),
-            (tr("Device"), devices.isEmpty ? .empty : device),
+            (tr("Project"), presented), (tr("Device"), devices.isEmpty ? .empty : device),
             (tr("Pool"), HTML.link(range.series.project)), (tr("Owner"), owner),
-            (tr("Grade"), project.map { HTML($0.value.effectiveGrade.explanation) } ?? .empty),
+            (tr("Grade"), project.map { HTML($0.value.effectiveGrade.phrase) } ?? .empty),
             (tr("Evidence"), try await DRECPage.evidence(record, &names)),
             (tr("Notes"), HTML.lines(HTML.notes(record.standing.parts))),
             (tr("Registry certificate"), isOfficial ? DRECPage.officialName(of: range) : .empty),

@@ -187,6 +187,10 @@ struct DevicePage: Sendable {
         HTML.facts([
             (tr("Owner"), owner), (tr("Off-taker"), HTML(details.offTaker.label)),
             (tr("Grid"), HTML(details.grid.label)),
+            (
+                tr("Panels’ peak power"),
+                HTML(ProtoDeviceDetails.phrase(panelWatts: details.panelWatts))
+            ),
             (tr("Commissioning date"), HTML.date(Timestamp(details.commissioned))),
             (tr("Its readings come from"), HTML(details.source.label)),
             (tr("Position, rounded"), position(details.latitudeE2, details.longitudeE2)),

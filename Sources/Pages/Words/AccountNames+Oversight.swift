@@ -13,7 +13,7 @@ extension AccountNames {
         return .paragraph(
             Icon.check.html,
             tr(
-                "Verified by {name} on {day}.",
+                "{name} checked the company’s papers on {day}.",
                 ["name": name, "day": CivilDay(Timestamp(review.time))]))
     }
 
@@ -23,7 +23,7 @@ extension AccountNames {
         return .paragraph(
             Icon.check.html,
             tr(
-                "Reviewed by {name} on {day}.",
+                "{name} approved the device’s papers on {day}.",
                 ["name": name, "day": CivilDay(Timestamp(review.time))]))
     }
 

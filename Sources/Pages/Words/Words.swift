@@ -133,7 +133,7 @@ extension ProtoDeviceDetails {
     var summary: HTML {
         tr(
             "{deviceType} of {capacity}",
-            ["deviceType": kind.phrase, "capacity": Words.power(capacityWatts)])
+            ["deviceType": kind.noun, "capacity": Words.power(capacityWatts)])
     }
 }
 

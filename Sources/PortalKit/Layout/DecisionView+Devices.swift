@@ -27,12 +27,18 @@ extension DecisionView.Item {
             "\($0 < 0 ? "−" : "")\(decimal: UInt64(abs($0)).decimal(places: 2))°"
         }
         facts = [
-            (tr("Capacity"), capacity), (tr("Commissioned"), .date(device.commissioned)),
+            (tr("Capacity"), capacity),
+            (
+                tr("Panels’ peak power"),
+                HTML(ProtoDeviceDetails.phrase(panelWatts: device.panelWatts))
+            ),
+            (tr("Commissioned"), .date(device.commissioned)),
             (tr("Registered"), .date(device.registered)),
             (tr("Approved from"), device.coverage.map { .date($0.firstDay) } ?? .empty),
             (tr("Latitude and longitude"), position.joined(by: "; ")),
             (tr("Off-taker"), HTML(device.offTaker.phrase)),
             (tr("Grid"), HTML(device.gridConnection.phrase)), (tr("Meter"), meter),
+            (tr("Its readings come from"), HTML(device.dataSource.phrase)),
             (tr("Public record"), .link("/devices/\(device.id)", HTML(device.id.description))),
         ]
         chart = Self.chart(of: months.sorted { $0.month < $1.month }.suffix(12), highlighted)

@@ -37,6 +37,7 @@ package struct DeviceFindings: Codable, Sendable {
     package var owners: [Owner] = []
     package var samples: [Sample] = []
     package var unusedColumns: [String] = []
+    /// The columns whose values will be “Not stated”. Stored jobs have this name.
     package var assumedColumns: [String] = []
 }
 
@@ -69,7 +70,7 @@ extension DeviceFindings {
                 commissioned: details.commissioned, meter: row.meterSerial)
         }
         unusedColumns = table.file.unusedColumns
-        assumedColumns = table.file.assumedColumns
+        assumedColumns = table.file.unstatedColumns
         try export?.write(
             table.text(of: Dictionary(refused.map { ($0.line, $0.reasonCell) }) { $1 }))
     }

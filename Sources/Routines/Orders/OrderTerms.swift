@@ -33,6 +33,7 @@ extension OrderTerms: Codable {
         var made: String?
         var madeFor: String?
         var madeBy: String?
+        var minGrade: String?
         var beneficiary: String?
         var location: String?
         var purpose: String?
@@ -65,6 +66,7 @@ extension OrderTerms: Codable {
         origin.country = stored.made.flatMap(Country.named)?.code
         origin.offTaker = stored.madeFor.flatMap(ProtoOffTaker.init(word:))
         origin.kind = stored.madeBy.flatMap(ProtoDeviceKind.init(word:))
+        origin.minGrade = stored.minGrade.flatMap(ProtoGrade.init(word:))
         self = .move(
             MonthlyOrder(
                 destination, percent: number(stored.share) ?? 100, maximum: number(stored.most),
@@ -91,6 +93,7 @@ extension OrderTerms: Codable {
             stored.most = order.maximum.map { "\($0)" }
             stored.made = order.origin.country?.description
             stored.madeFor = order.origin.offTaker.map { "\($0)" }
+            stored.minGrade = order.origin.minGrade.map { "\($0)" }
             stored.madeBy = order.origin.kind.map { "\($0)" }
         }
         try stored.encode(to: encoder)

@@ -12,6 +12,8 @@ extension Auditor {
         fileprivate var isSuspended: [UInt64: Bool] = [:]
         /// Watt-hours that were submitted outside suspensions, by device.
         fileprivate var energy: [UInt64: UInt64] = [:]
+        /// Watt-hours that a device had submitted when it was last approved.
+        fileprivate(set) var approvedEnergy: [UInt64: UInt64] = [:]
         /// Takeover keys by the log index of their registration, plus one.
         fileprivate var firstKeys: [UInt64: Data] = [:]
         fileprivate var keyChanges: [UInt64: [(time: UInt64, body: ProtoTransactionBody)]] = [:]
@@ -50,6 +52,10 @@ extension Auditor {
             where business.isSuspended[device] != true {
                 business.energy[device, default: 0] += energy
             }
+        case .reviewDocument(let action) where !action.revoke:
+            for device in action.devices.flatMap({ $0.first...$0.last }) {
+                business.approvedEnergy[device] = business.energy[device]
+            }
         case .registerAccount(let action): business.firstKeys[entry + 1] = action.takeoverKey
         case .replaceTakeoverKey(let action):
             business.keyChanges[action.account, default: []].append((time, body))
@@ -84,6 +90,8 @@ extension Auditor {
     mutating func examineBusiness(_ leaves: [Entry], of node: Int) throws {
         try examineSales(leaves, node)
         try examineTakeoverKeys(leaves, node)
+        try examineGrades(leaves, node)
+        try examineRecalls(leaves, node)
         let months: [Decoded<ProtoDeviceMonthValue>] = try decoded(8, leaves)
         for device in business.isSuspended.keys.sorted() {
             let stored: UInt64 = months.filter { $0.id[0] == device }.flatMap(\.value.dayWattHours)
@@ -94,9 +102,9 @@ extension Auditor {
         }
     }
 
-    private typealias Decoded<Value> = (id: [UInt64], value: Value)
+    typealias Decoded<Value> = (id: [UInt64], value: Value)
 
-    private func decoded<Value: Message>(_ kind: UInt8, _ leaves: [Entry]) throws -> [Decoded<
+    func decoded<Value: Message>(_ kind: UInt8, _ leaves: [Entry]) throws -> [Decoded<
         Value
     >] {
         try leaves.filter { $0.key.first == kind }.map {

@@ -135,8 +135,8 @@ extension Auditor {
         let body = try? ProtoTransactionBody(serializedBytes: signed.body)
         switch body?.action {
         // What waits for a review, or is given back then, is on no axis. Where evidence has its
-        // energy is another rule's (S13).
-        case .reviewEvidence, .submitEvidence, .issue: return
+        // energy is another rule's (S13). A mint repeats readings that were counted before.
+        case .reviewEvidence, .submitEvidence, .issue, .mint: return
         default: break
         }
         guard body?.submitReads.deferMint != true else { return }

@@ -100,7 +100,10 @@ extension Auditor {
                 report("S8", "node \(node) holds \(inLots) kWh in lots, not \(counted)")
             }
         }
-        if isWhole, issued != readEnergy {
+        let waiting: UInt64 = leaves.filter { $0.key.first == 9 }.reduce(0) {
+            $0 + ((try? ProtoBaselineValue(serializedBytes: $1.value))?.waitingWattHours ?? 0)
+        }
+        if isWhole, issued + waiting != readEnergy {
             report("S8", "node \(node) issued \(issued) Wh of \(readEnergy) Wh that were read")
         }
     }

@@ -37,7 +37,7 @@ extension ChainAccess: NumberedPages {
         else { return found }
         return try found.filter { id in
             guard let details = try lastRevision(of: id)?.value.details else { return false }
-            return filter.isOnGrid != (details.grid == .offGrid)
+            return filter.isOnGrid != !details.isOnGrid
                 && (filter.offTakers.isEmpty || filter.offTakers.contains(details.offTaker))
                 && (filter.fuelCodes.isEmpty || filter.fuelCodes.contains(details.fuelCode))
                 && (filter.typeCodes.isEmpty || filter.typeCodes.contains(details.typeCode))

@@ -189,8 +189,10 @@ extension ChainAccess {
             repeat {
                 var search = LotSearch(self, filter, after: position, steps: .page)
                 let page = try search.page(limit: 100)
-                let available = try standing.assessed(page.items).flatMap(\.standing.parts)
-                    .filter { $0.verdict == .available }.map(\.range).merged
+                let available = try standing.assessed(page.items)
+                    .filter { $0.grade ?? .declared >= origin.minGrade ?? .declared }
+                    .flatMap(\.standing.parts).filter { $0.verdict == .available }.map(\.range)
+                    .merged
                 for part in try available.flatMap({
                     try wholly(kinds: kinds, offTakers: offTakers, in: $0)
                 }) {

@@ -8,6 +8,7 @@ import Wire
 extension ChainAccess {
     /// An account's D-RECs that can go into escrow, ascending.
     package func sellable(of owner: AccountID, at time: Timestamp) throws -> [DRECRange] {
+        guard try debts(of: owner, at: time).isEmpty else { return [] }
         let query: ListQuery<LotRecord> = ListQuery([
             .lotOwner: .number(owner.rawValue),
             .lotStatus: .number(UInt64(ProtoLotStatus.active.rawValue)),
@@ -26,16 +27,30 @@ extension ChainAccess {
         return ranges.filter { projects.contains($0.series.project) }
     }
 
+    package func stock(of ranges: [DRECRange]) throws -> MarketListing.Stock {
+        var stock: MarketListing.Stock = MarketListing.Stock()
+        for (series, parts) in Dictionary(grouping: ranges, by: \.series) {
+            let pool: ProtoProjectValue? = try message(
+                ProtoProjectValue.self, for: .project(series.project))
+            stock.add(
+                parts.reduce(0) { $0 + $1.count }, of: series.vintage,
+                pool?.effectiveGrade ?? .declared)
+        }
+        return stock
+    }
+
     /// The parts of ascending ranges that are wholly of accepted origins.
     package func parts(of ranges: [DRECRange], from origin: OriginFilter) throws -> [DRECRange] {
-        try self.ranges(ranges) { origin.accepts(CountryCode($0.country)) }
-            .filter { origin.accepts(vintage: $0.series.vintage) }
-            .flatMap {
-                try wholly(
-                    kinds: origin.kinds.map(\.rawValue),
-                    offTakers: origin.offTakers.map(\.rawValue),
-                    in: $0)
-            }
+        try self.ranges(ranges) {
+            origin.accepts(CountryCode($0.country)) && origin.accepts($0.effectiveGrade)
+        }
+        .filter { origin.accepts(vintage: $0.series.vintage) }
+        .flatMap {
+            try wholly(
+                kinds: origin.kinds.map(\.rawValue),
+                offTakers: origin.offTakers.map(\.rawValue),
+                in: $0)
+        }
     }
 
     package func withoutSuspendedDevices(_ ranges: [DRECRange]) throws -> [DRECRange] {
@@ -78,9 +93,8 @@ extension ChainAccess {
             facts.origins.countries.insert(country)
             facts.origins.kinds.insert(device.details.kind)
             facts.origins.offTakers.insert(device.details.offTaker)
-            if ![.captive, .exportAllowed].contains(device.details.grid) {
-                facts.areOnGrid = false
-            }
+            if !device.details.isOnGrid { facts.areOnGrid = false }
+            if device.details.grid == .offGrid { facts.hasOffGrid = true }
             facts.firstYear = min(
                 facts.firstYear, CivilDay(Timestamp(device.details.commissioned)).year)
             facts.watts += device.details.capacityWatts

@@ -4,6 +4,7 @@ import GRDB
 import Ledger
 import Primitives
 import Verifier
+import Wire
 
 /// Proofs for the parts of a claim's report.
 extension ChainAccess {
@@ -65,7 +66,10 @@ extension ChainAccess {
                 from: StateKey(.device, device, 0), upTo: StateKey(.device, device, .max),
                 limit: .max)
             guard !found.isEmpty else { return false }
-            for leaf in found { try draft.add(leaf.value, for: leaf.key) }
+            for leaf in found {
+                try draft.add(leaf.value, for: leaf.key)
+                draft.note(try decode(ProtoDeviceValue.self, leaf.value, leaf.key))
+            }
         }
         return true
     }

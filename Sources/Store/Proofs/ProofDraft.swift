@@ -79,7 +79,7 @@ struct ProofDraft {
 
     /// Raises the version if a leaf of the file needs that.
     mutating func note(_ value: some ExtendedLeaf) {
-        if value.needsSixthVersion { version = max(version, .sixth) }
+        version = max(version, value.proofVersion)
     }
 
     private mutating func spend(_ bytes: Int) throws {

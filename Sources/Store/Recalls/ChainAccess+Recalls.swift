@@ -112,13 +112,15 @@ extension ChainAccess {
     }
 
     private func awaits(_ recall: RecallRecord, _ id: AccountID) throws -> Bool {
-        guard id != .initiative else { return recall.status == .appealed }
-        guard recall.status == .open, let own = try account(id), own.kind.mayRecall else {
-            return false
-        }
-        return try [recall.value.opener, recall.value.terms.producer].map { AccountID($0) }
-            .allSatisfy {
-                try $0 != id && !own.isTied(to: $0) && account($0)?.isTied(to: id) == false
+        try recall.status.awaits(
+            id, isWhollyMarked: recall.value.isWhollyMarked, opener: AccountID(recall.value.opener),
+            producer: AccountID(recall.value.terms.producer)
+        ) { other in
+            guard let own = try account(id), own.kind.mayRecall, own.status == .active else {
+                return false
             }
+            return try other != id && !own.isTied(to: other)
+                && account(other)?.isTied(to: id) == false
+        }
     }
 }

@@ -58,7 +58,8 @@ struct CaseView {
             visitor.isReviewer && other.flatMap { accounts[visitor.account]?.mayReview($0) } == true
         let isSponsor: Bool = header.kind == .case && other?.sponsor == visitor.account
         let isApproved: Bool = accounts.values.contains { $0.review?.document == thread.number }
-        var body: HTML = isApproved ? .paragraph(.status(tr("Verified company"), .good)) : .empty
+        var body: HTML =
+            isApproved ? .paragraph(.status(tr("Company papers checked"), .good)) : .empty
         if isReviewer || isSponsor, recall == nil, let other {
             if thread.first.contents != nil, !isApproved { body += approval(of: other) }
             if isApproved {

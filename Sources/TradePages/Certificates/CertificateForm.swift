@@ -18,7 +18,7 @@ enum CertificateForm: String {
     static let names = FieldNames([
         .amount: "amount", .ranges: "drecs", .vintage: "year", .country: "made",
         .offTaker: "madeFor", .deviceKind: "madeBy", .recipient: "to", .beneficiary: "beneficiary",
-        .location: "location", .purpose: "purpose", .period: "period",
+        .location: "location", .purpose: "purpose", .period: "period", .minGrade: "minGrade",
     ])
 
     init?(_ values: FormValues) { self.init(rawValue: values["deed"]) }
@@ -91,6 +91,7 @@ enum CertificateForm: String {
             .init(
                 "madeBy", tr("Device type"), .choice(of: ProtoDeviceKind.self, or: any),
                 isRequired: false),
+            .minimumGrade(),
         ]
         return state.folded(tr("Choose the origin"), fields, of: form)
     }
@@ -121,5 +122,14 @@ enum CertificateForm: String {
             note: tr("To another account. You arrange any payment yourselves."),
             id: "transfer", transfer)
         return .columns(left, right)
+    }
+}
+
+extension HTML.FormField {
+    static func minimumGrade(_ current: ProtoGrade? = nil) -> HTML.FormField {
+        HTML.FormField(
+            "minGrade", tr("Minimum grade"),
+            .choice(of: ProtoGrade.self, or: Phrase("Any").localized),
+            value: current.map { "\($0)" } ?? "", isRequired: false)
     }
 }

@@ -41,7 +41,12 @@ struct CertificatesView {
         [(Standing.Verdict.frozen, HoldingState.frozen), (.doubted, .doubted)].compactMap {
             verdict, state in
             let count = model.totals.held(state)
-            guard count > 0, let reason = verdict.explanation else { return nil }
+            // The totals do not tell the two causes of a freeze apart.
+            let either: Phrase = Phrase(
+                "Frozen energy was recalled or lacks valid evidence. It cannot be sold or claimed.")
+            guard count > 0, let reason = verdict == .frozen ? either : verdict.explanation else {
+                return nil
+            }
             return .notice(
                 "\(verdict.sentence(kilowattHours: count, of: count)) \(reason)", .waiting)
         }

@@ -10,7 +10,7 @@ import Workflows
 enum OrderForm {
     static let names = FieldNames([
         .share: "share", .amount: "most", .country: "made", .offTaker: "madeFor",
-        .deviceKind: "madeBy",
+        .deviceKind: "madeBy", .minGrade: "minGrade",
         .recipient: "to", .beneficiary: "beneficiary", .location: "location", .purpose: "purpose",
     ])
 

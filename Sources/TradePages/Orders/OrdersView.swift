@@ -95,6 +95,7 @@ extension MonthlyOrder {
             maximum.map { tr("At most {amount} kWh", ["amount": $0]) },
             origin.country.map { HTML(value: $0.phraseValue) },
             origin.kind.map { HTML($0.phrase) }, origin.offTaker.map { HTML($0.phrase) },
+            origin.minGrade.map { HTML($0.asMinimum) },
         ].compactMap(\.self)
     }
 }

@@ -64,7 +64,8 @@ struct ClaimForms {
             tr("You hold {amount} kWh outside the policy.", ["amount": $0])
         }
         let fields: [HTML.FormField] = [
-            .consumption(isRequired: false), .policy(claim.record.request.policy), .factors,
+            .consumption(isRequired: false), .policy(claim.record.request.policy),
+            .minimumGrade(claim.record.request.policy.minGrade?.grade), .factors,
             .init(
                 "contribute", tr("Contribution, kWh"), value: "\(claim.record.contribute)",
                 hint: .sentences([
@@ -117,7 +118,7 @@ extension HTML.FormField {
     }
 
     static func policy(_ current: ClaimPolicy) -> Self {
-        let isOwn: Bool = !ClaimPolicy.builtIn.contains(current)
+        let isOwn: Bool = !current.isBuiltIn
         let options: [(String, Phrase)] =
             [
                 ("annual", Phrase("Annual: same market and period")),

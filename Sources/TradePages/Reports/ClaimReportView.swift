@@ -107,7 +107,7 @@ struct ClaimReportView {
             let words: [String?] = [
                 ProtoOffTaker.allCases.first { "\($0)" == origin.offTaker }?.label,
                 ProtoDeviceKind.allCases.first { "\($0)" == origin.kind }?.label,
-                origin.grid ? nil : Phrase("Off-grid devices").localized,
+                origin.grid ? nil : Phrase("No registered grid connection").localized,
             ]
             return [
                 .cell(
@@ -151,6 +151,7 @@ struct ClaimReportView {
         let rows: [[HTML]] = report.series.map {
             [
                 .cell(HTML($0.series), detail: HTML(Language.current.country($0.country))),
+                $0.grade.map { HTML($0.grade.phrase) } ?? tr("Not stated"),
                 "\(grouped: UInt64($0.devices))",
                 HTML(
                     $0.firstYear == $0.lastYear
@@ -186,7 +187,8 @@ struct ClaimReportView {
             .table(
                 title,
                 [
-                    .text(tr("Pool")), .number(tr("Devices")), .number(tr("Commissioned")),
+                    .text(tr("Pool")), .text(tr("Grade")), .number(tr("Devices")),
+                    .number(tr("Commissioned")),
                     .number("kWh"),
                 ], rows, showsCaption: false) + ClaimFigures.list(official))
     }
@@ -220,12 +222,13 @@ struct ClaimReportView {
             },
             policy.offGrid ? nil : tr("Devices are registered as grid-connected"),
             policy.derived ? nil : tr("No energy is derived from payments"),
+            policy.minGrade.map { HTML($0.grade.asMinimum) },
             policy.unregistered ? nil : tr("A registry has issued each certificate"),
         ]
         var unchecked: [HTML] = [
             tr("The consumption and the emission factors"),
             tr("That the devices’ hosts waived their own claim to the energy"),
-            tr("Reviews and suspensions of devices and accounts"),
+            tr("Who approved the devices, and whether they or their owners are suspended"),
             tr("Whether RE100, CDP or the GHG Protocol accept these certificates"),
         ]
         if report.currentAt == nil {

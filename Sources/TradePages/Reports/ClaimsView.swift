@@ -51,6 +51,7 @@ struct ClaimsView {
             .policy(ClaimPolicy.builtIn[0]), .factors,
         ]
         let more: [HTML.FormField] = [
+            .minimumGrade(),
             .init(
                 "from", tr("First day"), .input("date"),
                 hint: tr("For a fiscal year or a shorter period."), isRequired: false),

@@ -4,6 +4,7 @@ import Localization
 import Markup
 import PortalKit
 import Primitives
+import Wire
 import Workflows
 
 /// The lines of an invoice, which say what was sold.
@@ -74,12 +75,17 @@ extension InvoiceView {
 
     private func description(of item: Item) -> HTML {
         var origin: OriginFilter = OriginFilter()
-        let countries: [CountryCode] = item.ranges.compactMap { model.countries[$0.series.project] }
+        let pools: [V1.Project] = (item.ranges.isEmpty ? model.ranges : item.ranges)
+            .compactMap { model.pools[$0.series.project] }
+        let countries: [CountryCode] = item.ranges.isEmpty ? [] : pools.map(\.country)
+        let grades: [HTML] = Set(pools.compactMap(\.grade)).sorted().map { HTML($0.phrase) }
+        if grades.isEmpty { origin.minGrade = item.line.origin.minGrade }
         origin.countries = countries.isEmpty ? item.line.origin.countries : Set(countries)
         let years: [HTML] = item.line.origin.vintages.sorted().map { "\($0)" }
         let facts: [HTML] = [
             item.line.name.isEmpty ? .empty : HTML(user: item.line.name), HTML(origin.summary),
             years.isEmpty ? .empty : tr("Vintage {years}", ["years": HTML.enumeration(years)]),
+            grades.isEmpty ? .empty : tr("Grade: {grade}", ["grade": HTML.enumeration(grades)]),
         ]
         var serials: HTML = .empty
         if let series = invoice.document.fields["series"], !series.isEmpty {

@@ -84,7 +84,7 @@ extension SaleView {
             return .empty
         }
         let verified: HTML =
-            other.review == nil ? .empty : " " + .status(tr("Verified company"), .good)
+            other.review == nil ? .empty : " " + .status(tr("Company papers checked"), .good)
         let facts: [(HTML, HTML)] = [
             model.isSeller
                 ? (tr("Billing details"), .prose(deal.request.fields["billing"]))

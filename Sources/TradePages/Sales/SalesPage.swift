@@ -31,7 +31,7 @@ struct SaleModel: Sendable {
     var redeemable: [DRECRange] = []
     /// The D-RECs that went into escrow, also after it has closed.
     var ranges: [DRECRange] = []
-    var countries: [ProjectID: CountryCode] = [:]
+    var pools: [ProjectID: V1.Project] = [:]
     var offTakers: [(name: Phrase, kilowattHours: UInt64)] = []
     var isAfterOutage: Bool = false
     /// Whether the D-RECs of a sale that is not settled are doubted.
@@ -96,7 +96,7 @@ struct SalesPage: VisitorPage {
 
     func invoice(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
         var model: SaleModel = try await model(number)
-        model.countries = try await client.countries(of: model.ranges.map(\.series.project))
+        model.pools = try await client.projects(model.ranges.map(\.series.project))
         for invoice in model.deal.invoices + model.deal.account.deposits {
             let credit: Invoice.CreditNote? = invoice.creditNotes.first {
                 $0.document.header.number == number

@@ -105,7 +105,7 @@ extension Trading {
                 continue
             }
         }
-        guard origin.kind == nil, origin.offTaker == nil else {
+        guard !origin.needsSearch else {
             return try await Holdings.matching(origin, of: account, count, client)
         }
         return try await Holdings(

@@ -147,6 +147,7 @@ package struct ClaimPlan: Codable, Sendable {
         query.origin.countries = Set(market.countries.compactMap { CountryCode($0) })
         query.origin.vintages = Set(
             UInt32(forecast.period.firstDay.year)...UInt32(forecast.period.lastDay.year))
+        query.origin.minGrade = forecast.policy.minGrade?.grade
         query.isOnGrid = !forecast.policy.offGrid
         query.commissionedSince = forecast.policy.maxPlantYears.map {
             UInt16(forecast.period.lastDay.year - $0)
@@ -190,6 +191,9 @@ extension ClaimPlan.Market {
                 Phrase(
                     "{amount} kWh of your certificates are derived from payments.",
                     ["amount": amount])
+            case .grade:
+                Phrase(
+                    "{amount} kWh of your certificates have too low a grade.", ["amount": amount])
             case .unregistered:
                 Phrase(
                     "{amount} kWh of your certificates have no registry’s number.",

@@ -37,7 +37,7 @@ extension ClaimPolicy {
         for (name, value) in given {
             let one: [UInt8] = CanonicalJSON.object(usual.merging([name: value]) { $1 })
                 .canonicalBytes
-            guard usual[name] != nil || name == "maxPlantYears",
+            guard usual[name] != nil || ["maxPlantYears", "minGrade"].contains(name),
                 (try? JSONDecoder().decode(Self.self, from: Data(one))) != nil
             else {
                 throw invalid("\(name) is unknown, or has the wrong type")
@@ -50,8 +50,15 @@ extension ClaimPolicy {
         if let code = markets.joined().first(where: { Country.named($0)?.code.description != $0 }) {
             throw invalid("\(code) is not a country's code")
         }
-        guard !Self.builtIn.contains(where: { $0.name == name.lowercased() && $0 != self }) else {
+        guard isBuiltIn || !Self.builtIn.contains(where: { $0.name == name.lowercased() }) else {
             throw invalid("\(name) is the name of another policy")
         }
+    }
+
+    /// Any built-in policy may be combined with a minimum grade.
+    package var isBuiltIn: Bool {
+        var ungraded: ClaimPolicy = self
+        ungraded.minGrade = nil
+        return Self.builtIn.contains(ungraded)
     }
 }

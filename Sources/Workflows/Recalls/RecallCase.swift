@@ -7,15 +7,24 @@ import Wire
 /// The recalls of one case. One recall names at most 256 ranges, so scattered D-RECs need several,
 /// which users handle as one.
 package struct RecallCase: Sendable {
+    /// Anybody who reads a case can cite it, so its recalls must agree in the other terms too.
+    private struct Terms: Hashable {
+        let document: LogIndex
+        let parties: [AccountID]
+        let period: [Timestamp?]
+        let devices: [ProtoDeviceRange]
+    }
+
     /// Oldest first, never empty.
     package let recalls: [V1.Recall]
 
     /// Groups recalls by their cases, the newest first.
     package static func all(_ recalls: [V1.Recall]) -> [RecallCase] {
-        // Anybody who reads a case can cite it, so the other terms must agree too.
         Dictionary(grouping: recalls) {
-            "\($0.document) \($0.opener) \($0.producer) \($0.start?.rawValue ?? 0) "
-                + "\($0.end?.rawValue ?? 0) \(DeviceRanges(kept: $0.devices).text)"
+            Terms(
+                document: $0.document, parties: [$0.opener, $0.producer],
+                period: [$0.start, $0.end],
+                devices: $0.devices)
         }.values.map { RecallCase(recalls: $0.sorted { $0.entry < $1.entry }) }
             .sorted { $0.number > $1.number }
     }

@@ -54,6 +54,7 @@ struct RequestReader {
         if text(.country) != nil { origin.country = country(.country) }
         origin.offTaker = optional(.offTaker, Phrase("Choose one.")) { ProtoOffTaker(word: $0) }
         origin.kind = optional(.deviceKind, Phrase("Choose one.")) { ProtoDeviceKind(word: $0) }
+        origin.minGrade = optional(.minGrade, Phrase("Choose one.")) { ProtoGrade(typed: $0) }
         return origin
     }
 }

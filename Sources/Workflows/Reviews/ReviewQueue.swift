@@ -69,10 +69,11 @@ extension RecallCase {
     ///
     /// - Parameter accounts: with its opener and its producer.
     package func awaits(_ account: V1.Account, among accounts: [AccountID: V1.Account]) -> Bool {
-        guard account.id != .initiative else { return recalls.contains { $0.status == .appealed } }
-        guard account.kind.mayRecall, !unconfirmed.isEmpty else { return false }
-        let parties: [AccountID] =
-            [first.producer] + (pending.status == .open ? [first.opener] : [])
-        return parties.allSatisfy { accounts[$0].map(account.mayReview) ?? false }
+        recalls.contains { recall in
+            recall.status.awaits(
+                account.id, isWhollyMarked: recall.complete, opener: recall.opener,
+                producer: recall.producer
+            ) { account.kind.mayRecall && accounts[$0].map(account.mayReview) == true }
+        }
     }
 }

@@ -90,6 +90,14 @@ extension Business {
         guard let common = line.origin.narrowing(actual),
             isForward ? page.forward : page.availableKilowattHours > 0
         else { return [.page: Phrase("This project does not offer such energy now.")] }
+        if isForward, let grade = common.minGrade,
+            grade > (page.reviewed == true ? .reviewed : .declared)
+        {
+            return [
+                .minGrade: Phrase(
+                    "Future energy can be reviewed at best, and only if all devices are approved.")
+            ]
+        }
         (line.name, line.origin) = (page.name ?? "", common)
         line.devices = DeviceRanges(kept: page.devices)
         if isForward { line.origin.vintages = [] }
@@ -121,6 +129,8 @@ extension Business {
         (criteria.owner, criteria.page, criteria.origins) = (
             purchase.seller, line.page, line.origin
         )
+        // A reservation takes devices, and their energy gets its grade when it is issued.
+        criteria.origins.minGrade = nil
         var request: ReservationRequest = ReservationRequest(.matching(criteria), period: period)
         request.kilowattHours = line.kilowattHours
         let preview: ReservationPreview = try await Trading(account, client).preview(request)

@@ -119,6 +119,7 @@ extension Business {
             throw ClientFailure.refused(
                 Phrase("The buyer asks for your price. Send a counter-offer."))
         }
+        try await requireNoDebt()
         if deal.isForward { return try await acceptForward(deal, state, &input) }
         let found: Allocation = try await allocate(terms, of: account)
         if let obstacle = found.obstacle {
@@ -143,6 +144,18 @@ extension Business {
             ]
         }
         return Outcome(number: entry, message: Phrase(sentences: news))
+    }
+
+    /// The ledger refuses the sale too, but only after the buyer would have had its acceptance.
+    private func requireNoDebt() async throws {
+        let recalls: [V1.Recall] =
+            try await client.allIfSupported(.recalls(producer: account)) ?? []
+        let owed: UInt64 = recalls.reduce(0) { $0 + $1.owedKilowattHours }
+        guard owed > 0 else { return }
+        throw ClientFailure.refused(
+            FailureReason(
+                .replacementsOwed,
+                Phrase("You owe {amount} kWh for recalled certificates", ["amount": owed])))
     }
 
     /// Repeating it commits the devices that are still missing.

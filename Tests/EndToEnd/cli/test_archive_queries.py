@@ -53,7 +53,9 @@ def check_records(chain):
                commissioned_time=("commissioned", moment), latitude_e2="latitudeHundredths",
                longitude_e2="longitudeHundredths")
     check_list(chain, "projects", project=("id", number), entry="entry", owner=("owner", number), country="country",
-               kind="kind", programme="programme", region="region", facility="facility")
+               kind="kind", programme="programme", region="region", facility="facility", grade="grade")
+    check_list(chain, "recalls", recall="entry", producer=("producer", number), opener=("opener", number),
+               status="status", owed_kwh="owedKilowattHours", opened_time=("opened", moment))
     check_list(chain, "redemptions", entry="entry", start_time=("periodStart", moment), end_time=("periodEnd", moment))
     check_list(chain, "lots", first_serial=("range", lambda text: int(re.findall(r"\d+", text)[2])),
                kwh="kilowattHours", owner=("owner", number), status="status", acquired_entry="entry")
@@ -88,6 +90,8 @@ def check_origins(chain):
 @pytest.mark.parametrize("name", CHAINS)
 def test_the_views_equal_the_node(name):
     chain = archived(name)
+    # The node has made an empty block since the last entry, with which deadlines of recalls have passed.
+    chain.db.execute("CREATE OR REPLACE TEMPORARY VIEW head AS SELECT count(*) AS log_size, now() AS time FROM entries")
     for subject, ours, theirs in archive_queries.comparisons(chain.query, chain.address):
         assert ours == theirs, subject
     check_records(chain)

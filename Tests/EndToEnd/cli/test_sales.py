@@ -314,7 +314,7 @@ class MarketTests(SalesNetwork):
             (("device", "update", device, "--capacity-kw", "240", *seller), False),
         ):
             self.drec(*command)
-            self.assertEqual("Reviewed by" in self.text(f"/devices/{device}"), is_reviewed, command)
+            self.assertEqual("approved the device’s papers" in self.text(f"/devices/{device}"), is_reviewed, command)
             market = f"/v1/market?reviewed=true&seller={seller[3]}"
             poll(command, lambda path=market, wanted=is_reviewed: bool(self.ask(path)["items"]) == wanted)
         self.refused("document", "approve", papers, *auditor, says="803")

@@ -160,6 +160,7 @@ def random_inputs(chance: random.Random, claim: dict) -> Files:
     policy = {"name": "Random", "markets": chance.choice([[], [["UGA", "KEN"]], [["KEN", "DEU", "UGA"]]]),
               "daysBefore": chance.choice([0, 1, 1000]), "daysAfter": chance.choice([0, 30]),
               **{name: chance.random() < 0.85 for name in ("offGrid", "derived", "unregistered")},
+              **chance.choice([{}, {}, {}, {"minGrade": chance.choice(["declared", "reviewed", "attested"])}]),
               **chance.choice([{}, {}, {"maxPlantYears": chance.choice([0, 5, 16, 17])}])}
     declared = {
         "countries": [{"code": code, "name": code.title(), **random_factors(chance, "average", "residual", "margin")}

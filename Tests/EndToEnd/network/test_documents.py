@@ -95,7 +95,8 @@ class DocumentTests(NetworkTestCase):
         [photo] = node.ask(f"/v1/pages/{page}")["photos"]
         path = f"/v1/pages/{page}/photo?file={photo}"
         for other in self.network.nodes:
-            poll(f"{other} serves the photo", lambda other=other: other.get(path)[0] == 200)
+            poll(f"{other} serves the page and its photo",
+                 lambda other=other: all(other.get(one)[0] == 200 for one in (path, f"/v1/pages/{page}")))
             self.assertEqual(other.ask(f"/v1/pages/{page}")["story"], story)
         pieces = [story.encode(), *samples(self.download(node, page)), *samples(node.get(path)[1])]
         self.assertEqual(self.holders(pieces), set(self.network.nodes))

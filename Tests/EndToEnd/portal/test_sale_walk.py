@@ -93,7 +93,7 @@ def publish(seller):
     seller.look("editor")
     seller.attach("roof.jpg", photo())
     seller.click("Publish")
-    seller.sees("Kisumu Schools", "5.49 MWh", "stay <b>open</b>", "SDG 4", "Verified company")
+    seller.sees("Kisumu Schools", "5.49 MWh", "stay <b>open</b>", "SDG 4", "Company papers checked")
     seller.look("projects")
 
 
@@ -195,7 +195,7 @@ def test_a_sale_survives_a_kill_after_every_step_and_the_loss_of_a_member(networ
     buyer.visit("/pages")
     buyer.look("catalogue")
     buyer.click("Kisumu Schools")
-    buyer.sees("Verified by", "Kisumu County")
+    buyer.sees("checked the company’s papers", "Kisumu County")
     buyer.page.wait_for_function("() => document.querySelector('img').naturalWidth == 900")
     buyer.look("project")
 

@@ -39,7 +39,7 @@ enum RecordedAddresses {
     static let filters: [String: String] = [
         "kind": "rooftop", "/v1/accounts kind": "developer", "/v1/projects kind": "default",
         "country": "ZAF", "status": "active", "/v1/devices status": "closed", "owner": "A2",
-        "offTaker": "industrial", "commissioned": "2019",
+        "offTaker": "industrial", "commissioned": "2019", "minGrade": "declared",
         "externalIdHash": String(repeating: "0", count: 64), "before": "5",
         "/v1/devices/{id}/reads before": "1614643200", "month": "2021-03", "account": "A2",
         "action": "trade", "vintage": "2021", "series": "101-2021", "deviceKind": "rooftop",

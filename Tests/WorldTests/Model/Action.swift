@@ -20,10 +20,19 @@ enum Action: CaseIterable, Sendable {
     case orderRedemption, orderTransfer, endOrder
     case passDays, passMonth, passDeadline, cancelLateSale
     case switchRules, restore, requireApprovals, approveDevice
+    case inventPlant, openShellAccount, bribeReviewer, flee
+    case openRecall, confirmRecall, confirmAlone, appeal, upholdRecall, dismissRecall
+    case giveReplacements, takeReplacements
+
+    /// The actions of dishonest producers and reviewers, and the recalls that answer them.
+    static let fraud: [Action] = [
+        .inventPlant, .openShellAccount, .bribeReviewer, .flee, .openRecall, .confirmRecall,
+        .confirmAlone, .appeal, .upholdRecall, .dismissRecall, .giveReplacements, .takeReplacements,
+    ]
 
     /// The actions that should be refused, and that a tour tries only once.
     static let forbidden: [Action] = [
-        .misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow,
+        .misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow, .confirmAlone,
     ]
 
     /// The actions that some sequence must get accepted, or the tests would prove nothing of them.
@@ -36,7 +45,9 @@ enum Action: CaseIterable, Sendable {
         case .sendDelta, .sendCounter, .moveCounter: 7
         case .connectVendor, .connectLogger: 10
         case .passDays, .approveDevice: 7
-        case .requireApprovals: 4
+        case .requireApprovals, .inventPlant, .openShellAccount, .appeal: 4
+        case .openRecall, .bribeReviewer, .giveReplacements, .takeReplacements, .upholdRecall: 8
+        case .confirmRecall: 20
         case .passMonth, .passDeadline, .cancelLateSale, .orderRedemption, .orderTransfer: 3
         case .disconnect, .endOrder: 1
         case .attestAndIssue, .anchor, .takeOver: 14
@@ -159,6 +170,18 @@ enum Action: CaseIterable, Sendable {
         case .passMonth: try world.pass(days: 31)
         case .passDeadline: try world.passDeadline()
         case .cancelLateSale: try world.cancelLateSale()
+        case .inventPlant: try world.inventPlant(of: Cast.owner)
+        case .openShellAccount: try world.openShellAccount()
+        case .bribeReviewer: try world.bribeReviewer()
+        case .flee: try world.flee()
+        case .openRecall: try world.openRecall()
+        case .confirmRecall: try world.confirmRecall()
+        case .confirmAlone: try world.confirmAlone()
+        case .appeal: try world.appeal()
+        case .upholdRecall: try world.decideRecall("uphold", among: ["appealed"])
+        case .dismissRecall: try world.decideRecall("dismiss", among: ["confirmed", "appealed"])
+        case .giveReplacements: try world.replaceRecalled(byProducer: true)
+        case .takeReplacements: try world.replaceRecalled(byProducer: false)
         }
     }
 }

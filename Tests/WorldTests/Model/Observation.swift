@@ -28,6 +28,9 @@ struct Observation {
     var places: [Place] = []
     var frozen: [Span] = []
     var frozenWattHours = 0
+    /// The frozen D-RECs that reviewers have recalled. They still have their places.
+    var recalled: [Span] = []
+    var recalls: [Recall] = []
     /// The Wh that each reading has in D-RECs that are not withdrawn.
     var backing: [Reading.ID: Int] = [:]
     /// Ranges with energy that has no reading and is not shown as frozen.
@@ -69,6 +72,10 @@ struct Observation {
     /// The D-RECs whose verdict has this note.
     func noted(_ note: String) -> [Span] {
         verdicts.filter { $0.notes.contains(note) }.map(\.range).merged
+    }
+
+    func owes(_ account: String) -> Bool {
+        recalls.contains { $0.producer == account && $0.owedKilowattHours > 0 }
     }
 
     func isAttested(_ reading: Reading) -> Bool {
@@ -113,6 +120,7 @@ extension World {
         seen.readings = try devices.flatMap { device -> [Reading] in
             try list("/v1/devices/\(device.id)/reads").reversed()
         }
+        if rules >= 9 { seen.recalls = try list("/v1/recalls") }
         seen.lots = try list("/v1/lots")
         seen.verifications = try list("/v1/verifications").reversed()
         seen.certificates = try list("/v1/eacs")
@@ -149,10 +157,12 @@ extension World {
         }
         let isFrozen = parts.isEmpty ? frozen > 0 : !frozenParts.isEmpty
         if backed + (isFrozen ? frozen : 0) != span.wattHours.count { seen.unbacked.append(span) }
-        guard !isFrozen else {
+        if isFrozen {
             seen.frozen.append(span)
             seen.frozenWattHours += frozen
-            return
+            let isRecalled = parts.contains { !Set($0.notes).isDisjoint(with: Recall.notes) }
+            guard isRecalled else { return }
+            seen.recalled.append(span)
         }
         var offset = span.wattHours.lowerBound
         for source in provenance.sources {

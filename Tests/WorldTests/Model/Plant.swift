@@ -136,6 +136,8 @@ final class Device {
     /// The meters that its owner named for it, oldest first.
     var meters: [(meter: Meter, from: Date)]
     var isAttested = false
+    /// Its owner makes up readings that look like a real plant's.
+    var isInvented = false
     /// The earliest day that any auditor has vouched for.
     var approvedFrom = Date.distantFuture
     var closed: Date?

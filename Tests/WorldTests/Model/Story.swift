@@ -19,7 +19,7 @@ struct Story: Sendable {
     /// do vendors and loggers report the same days as files.
     var isLive = false
     /// The actions to choose from.
-    var actions = Action.allCases
+    var actions = Action.allCases.filter { !Action.fraud.contains($0) }
     /// Takes the actions in their order instead, and tries each until it is accepted.
     var isTour = false
     /// Replaces the random choice of actions, to repeat a part of a story.
@@ -36,6 +36,19 @@ struct Story: Sendable {
         .settleDishonestly, .pay, .openSaleTwice, .arbitrate, .approve, .sellForward,
         .invoiceForward, .transferMoney, .giveDiscount, .correctInvoice, .refund, .askDeposit,
     ]
+
+    /// A production network with dishonest actors, whose recalls meet sales, corrections, sanctions
+    /// and deadlines.
+    static func fraud(seed: UInt64, length: Int) -> Story {
+        let others: [Action] = [
+            .submit, .submitDeferred, .submitInterrupted, .exaggerate, .release, .mint, .replace,
+            .withdraw, .trade, .trade, .tradeAmount, .tradeAmount, .giveBack, .redeem, .retire,
+            .giveUp, .reserve, .approveDevice, .suspend, .approve, .suspendDevice, .reinstateDevice,
+            .openSale, .paySale, .deliverSale, .cancelSale, .cancelLateSale, .arbitrate,
+            .misuseEscrow, .sellForward, .invoiceForward, .passMonth, .passMonth, .restore,
+        ]
+        return Story(seed: seed, length: length, actions: Action.fraud + others)
+    }
 
     /// Stories that have every action between them.
     static let tours = [
@@ -83,12 +96,26 @@ struct Story: Sendable {
                 .submit, .requireApprovals, .reserve, .submit, .submit, .submitDeferred, .mint,
                 .replace, .approveDevice, .submit, .withdraw, .approveDevice, .openSale, .redeem,
             ], isTour: true),
+        Story(
+            seed: 131,
+            actions: [
+                .approveDevice, .submit, .openShellAccount, .openShellAccount, .inventPlant,
+                .bribeReviewer, .tradeAmount, .redeem, .openRecall, .flee, .confirmAlone,
+                .confirmRecall, .giveBack, .appeal, .dismissRecall, .giveBack, .submit,
+                .tradeAmount,
+                .openSale, .openRecall, .confirmRecall, .restore, .appeal, .upholdRecall, .submit,
+                .takeReplacements, .giveBack, .submit, .tradeAmount, .openRecall, .confirmRecall,
+                .submit, .giveReplacements, .passMonth,
+            ], isTour: true),
     ]
+
+    private var hasFraud: Bool { actions.contains(.openRecall) }
 
     var start: Date { isLive ? Self.winter : Self.hindsight }
 
     /// Few plants make actions meet more often.
     var plants: [Plant] {
+        guard !hasFraud else { return [.field, seed.isMultiple(of: 2) ? .shed : .north] }
         let choices: [[Plant]] = [
             [.roof], [.field, .north], [.roof, .annex], [.field, .shed],
             [.roof, .annex, .field, .shed, .north],
@@ -101,6 +128,7 @@ struct Story: Sendable {
         // A live story ends before the summer whose readings its recovery submits.
         world.lastDay = start + (isLive ? 98 : 250) * .day
         if !isLive { try world.renewAttestors() }
+        if hasFraud { _ = try world.requireApprovals() }
         if let steps {
             for step in steps { try perform(step, in: world) }
         } else if isTour {

@@ -5,6 +5,10 @@ extension World {
     /// The Wh that an owner gets issued without an approval. It is a few readings of a small plant.
     private static let allowance = 3_000_000
 
+    private static let sponsorAllowance = 4_000_000
+    /// More than all real plants have.
+    private static let reviewerKilowatts = 700
+
     private struct Pool: Decodable {
         let grade: String
         let series: [Project.Series]
@@ -16,14 +20,22 @@ extension World {
 
     func requireApprovals() throws -> Bool {
         guard rules >= 9, approvalsEntry == nil else { return false }
-        let terms = "--approvals-from 1 --account-allowance-wh \(Self.allowance)"
+        let terms = """
+            --approvals-from 1 --account-allowance-wh \(Self.allowance) --sponsor-allowance-wh \
+            \(Self.sponsorAllowance) --reviewer-watts \(Self.reviewerKilowatts * 1_000)
+            """
         return try run("parameters set --production \(terms)", as: Cast.initiative) {
             approvalsEntry = try logSize()
         }
     }
 
+    /// The plants that an honest auditor finds on a visit.
+    private var approvable: [Device] {
+        devices.filter { $0.closed == nil && !$0.isAttested && !$0.isInvented }
+    }
+
     func approveDevice() throws -> Bool {
-        guard rules >= 9, let device = pick(devices.filter { $0.closed == nil && !$0.isAttested }),
+        guard rules >= 9, let device = pick(approvable),
             let auditor = pick(Cast.auditors), let time = pick(pastReadingTimes(of: device))
         else { return false }
         return try approve(
@@ -31,7 +43,7 @@ extension World {
     }
 
     /// The owner also asks an auditor whom it has brought in itself.
-    private func approve(_ device: Device, from time: Date, by auditor: String) throws -> Bool {
+    func approve(_ device: Device, from time: Date, by auditor: String) throws -> Bool {
         let papers = "--subject Plant --note Invoice --devices \(device.id) --json"
         var number = ""
         let isSent = try run(
@@ -51,6 +63,12 @@ extension World {
             if seen.logSize == logSize { device.approvedFrom = known }
             return false
         }
+        let account = "\(auditor) in \(today.dayText.prefix(4))"
+        approvedKilowatts[account, default: [:]][device.id] = device.plant.kilowatts
+        require(
+            approvedKilowatts[account, default: [:]].values.reduce(0, +) <= Self.reviewerKilowatts
+                || approvalsEntry == nil || !device.isInvented, .evidence,
+            "a bribed reviewer approved more than its limit", account)
         try checkNothingWaits(of: device, from: time.startOfDay)
         try checkGrades()
         return true
@@ -59,7 +77,7 @@ extension World {
     /// Every plant gets its visit in the end, and then all its recorded energy is issued.
     func approveAllDevices() throws {
         guard approvalsEntry != nil else { return try checkGrades() }
-        for device in devices where device.closed == nil && !device.isAttested {
+        for device in approvable {
             let first = device.plant.readingTimes[0] - 60 * .day
             let isApproved = try approve(device, from: first, by: Cast.auditors[1])
             require(isApproved, .recovery, "an honest plant cannot be approved", device.id)
@@ -77,7 +95,7 @@ extension World {
             "\(device.id): \(waiting) Wh")
     }
 
-    private func checkGrades() throws {
+    func checkGrades() throws {
         guard rules >= 9 else { return }
         var grades: [String: String] = [:]
         for pool in try list("/v1/projects") as [Pool] {
@@ -105,5 +123,18 @@ extension World {
         require(
             declared.values.allSatisfy { $0 <= Self.allowance }, .evidence,
             "an owner's word alone gave more than the allowance", "\(declared)")
+        let years = today.dayText.prefix(4) == Story.hindsight.dayText.prefix(4) ? 1 : 2
+        require(
+            shells.compactMap { declared[$0] }.reduce(0, +) <= years * Self.sponsorAllowance,
+            .evidence, "shell accounts got more than their sponsor's allowance", "\(declared)")
+        for device in devices where !device.isAttested {
+            let waiting = (try get("/v1/devices/\(device.id)") as DeviceState).waitingWattHours ?? 0
+            let unissued = readings(of: device).map {
+                $0.wattHours - seen.backing[$0.id, default: 0]
+            }
+            require(
+                waiting <= unissued.reduce(0, +), .evidence,
+                "energy waits although it is issued or withdrawn", "\(device.id): \(waiting) Wh")
+        }
     }
 }

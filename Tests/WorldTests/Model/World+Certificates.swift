@@ -21,10 +21,11 @@ extension World {
 
     /// Transfers an amount, and leaves the choice of D-RECs to the command.
     func tradeAmount() throws -> Bool {
-        let usable =
-            seen.lots.filter { $0.owner == Cast.owner && $0.status == "active" }
-            .reduce(0) { $0 + seen.shares(in: $1.range).values.reduce(0, +) } / 1_000
-        guard usable > 0, !seen.verdicts.contains(where: { $0.standing == "doubted" }) else {
+        let sound = seen.holdings(of: Cast.owner, "active").subtracting(seen.recalled)
+        let usable = seen.shares(in: sound).values.reduce(0, +) / 1_000
+        guard usable > 0, !seen.owes(Cast.owner),
+            !seen.verdicts.contains(where: { $0.standing == "doubted" })
+        else {
             return false
         }
         let isAccepted = try run(

@@ -72,7 +72,7 @@ extension World {
         // A month is invoiced once it is over.
         let month = today.dayText.prefix(7)
         let past = Set(seen.readings.filter { ($0.end - 1).dayText.prefix(7) < month }.map(\.id))
-        let suspect = suspectEnergy(in: seen)
+        let suspect = (suspectEnergy(in: seen) + seen.recalled).merged
         let due = places.filter { past.contains($0.reading) }.reduce(0) { sum, place in
             sum + place.wattHours.count - suspect.map(place.overlap).reduce(0, +)
         }

@@ -9,6 +9,8 @@ enum Invariant: CaseIterable, Sendable {
     case credit
     /// Beyond the allowance, energy is issued only if somebody vouched for it, and then it is.
     case evidence
+    /// Two reviewers freeze false energy where it is, and each holder is owed as much.
+    case recalls
     /// After any refusal, gap or suspension all true energy can still be recorded.
     case completeness
     /// Serials and redemptions take no more than a reading has, and rest on energy that is either
@@ -60,6 +62,7 @@ extension World {
         checkOutside()
         checkStability()
         checkSuspensions(since: before)
+        checkRecalls(since: before)
         try checkEscrows(since: before)
         try checkReservations(since: before)
         if seen.lots != before.lots || seen.places != before.places

@@ -220,9 +220,10 @@ extension World {
         guard let old = seen.readings.first(where: row.overlaps(reading:)), !seen.isAttested(old),
             old.stated.window == row.window, (0..<old.wattHours).contains(row.wattHours),
             let owner = device(row.device)?.owner, !suspended.contains(owner),
-            !suspendedDevices.contains(row.device)
+            !suspendedDevices.contains(row.device), !seen.owes(owner)
         else { return false }
         let touched = seen.places.filter { $0.reading == old.id }.map(\.touched)
+        guard touched.subtracting(seen.recalled) == touched else { return false }
         let lots = seen.lots.filter { touched.contains(where: $0.range.overlaps) }
         return !lots.isEmpty && lots.allSatisfy { $0.owner == owner && $0.status == "active" }
     }

@@ -18,7 +18,7 @@ extension World {
             require(
                 try execute("\(plan) --out @\(owner)", publicAddress).isAccepted, .recovery,
                 "a claim cannot be planned")
-            guard !suspended.contains(owner) else { continue }
+            guard !suspended.contains(owner), !redeeming || !seen.owes(owner) else { continue }
             if redeeming { try interrupt("claim redeem @\(owner) --yes", as: owner) }
             require(
                 try run("claim redeem @\(owner) --yes", as: owner), .recovery,

@@ -14,6 +14,7 @@ extension World {
     /// the suspended ones.
     func stock(of page: ProjectPage, vintage: Int? = nil, in state: Observation? = nil) -> [Span] {
         let state = state ?? seen
+        guard !state.owes(page.owner) else { return [] }
         let attested = Set(state.verifications.map(\.entry))
         let own = Set(state.places(of: page.devices.filter { !suspendedDevices.contains($0) }))
         let others = state.places.filter {
@@ -106,7 +107,9 @@ extension World {
     /// Closes every escrow, sends the last invoices and checks the sellers' books.
     func finishSales() throws {
         for sale in sales {
-            if sale.isInEscrow { try settleHonestly(sale, oneIn(3) ? .cancel : .deliver) }
+            if sale.isInEscrow {
+                try settleHonestly(sale, oneIn(3) || hasRecalledEnergy(sale) ? .cancel : .deliver)
+            }
             if sale.stage == .forward { try invoice(sale) }
             if !sale.invoices.isEmpty || !sale.transfers.isEmpty { try reconcile(sale) }
         }

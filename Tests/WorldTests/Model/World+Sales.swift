@@ -27,6 +27,11 @@ extension World {
 
     func hasSuspectEnergy(_ sale: Sale) -> Bool {
         suspectEnergy(in: seen).contains { sale.ranges.contains(where: $0.overlaps) }
+            || hasRecalledEnergy(sale)
+    }
+
+    func hasRecalledEnergy(_ sale: Sale) -> Bool {
+        seen.recalled.contains { sale.ranges.contains(where: $0.overlaps) }
     }
 
     static func euros(_ cents: Int) -> String {
@@ -175,6 +180,7 @@ extension World {
         let lateness = min(daysLate(sale), sale.correctedDue.map(days) ?? .max)
         let holdsMoney = sale.paidCents > sale.unnoticed
         let isAccepted = try settle(sale, .cancel, as: sale.seller)
+        guard !hasRecalledEnergy(sale) else { return isAccepted }
         require(!isAccepted || lateness >= 0, .sales, "a seller cancelled before the deadline")
         require(!isAccepted || !holdsMoney, .books, "a seller kept money and certificates")
         require(
@@ -192,7 +198,7 @@ extension World {
         let attempts: [(Settlement, String)] =
             sale.isInEscrow
             ? [(.deliver, sale.buyer), (.paid, Cast.initiative)]
-                + (daysLate(sale) < 0 ? [(.cancel, sale.seller)] : [])
+                + (daysLate(sale) < 0 && !hasRecalledEnergy(sale) ? [(.cancel, sale.seller)] : [])
                 + Settlement.allCases.map { ($0, Cast.registrar) }
             : [(.deliver, sale.seller), (.cancel, sale.buyer), (.paid, sale.buyer)]
                 + [(.deliver, Cast.initiative), (.cancel, Cast.initiative)]

@@ -36,6 +36,7 @@ extension World {
             suspendedDevices.contains($0.id) || impostors.contains($0.owner)
         }
         return state.places(of: suspects.map(\.id)).map(\.touched).merged
+            .subtracting(state.noted("madeGood"))
     }
 
     /// Suspect energy is never called sound. It stays with its holder, who can only take it off the
@@ -87,9 +88,10 @@ extension World {
             "a suspended plant gained certified energy as a new device", "\(successors)")
         let idle = devices.filter { suspended.contains($0.owner) }.map(\.id)
         for (note, ids) in [("deviceSuspended", suspendedDevices), ("producerSuspended", idle)] {
-            let real = seen.places(of: ids).map(\.touched).merged
+            let decided = seen.frozen + seen.noted("madeGood")
+            let real = seen.places(of: ids).map(\.touched).merged.subtracting(decided)
             // Frozen D-RECs do not show their readings.
-            let shown = seen.noted(note).subtracting(seen.frozen)
+            let shown = seen.noted(note).subtracting(decided)
             require(
                 shown == real, .truth, "a suspension is shown on other D-RECs than it concerns",
                 "\(note): \(shown), not \(real)")

@@ -33,6 +33,7 @@ extension World {
             try jump(to: fifth + 900, orders: portal.orders)
         }
         try jump(to: end)
+        try noticeDeadlines()
         checkSettledDays()
         checkPaidDays()
         try closeBooks()

@@ -56,7 +56,11 @@ extension World {
     }
 
     private func checkProof(of span: Span) throws {
-        struct Statement: Decodable { let standingParts: [Verdict]? }
+        struct Statement: Decodable {
+            let standingParts: [Verdict]?
+            let grade: String?
+        }
+        struct Graded: Decodable { let grade: String? }
         struct Checked: Decodable { let statement: Statement }
         let response = try connection.get("/v1/drecs/\(span)/proof")
         require(
@@ -75,6 +79,14 @@ extension World {
             runs(proved) == runs(shown), .truth,
             "a proof gives another verdict than the node",
             "\(proved ?? []), but the node \(shown ?? [])")
+        require(
+            !seen.recalled.contains(where: span.overlaps)
+                || String(decoding: response.body, as: UTF8.self).contains("proof.v9+json"),
+            .recalls,
+            "an older verifier would take the proof of recalled D-RECs", "\(span)")
+        let pool: Graded = try get("/v1/projects/P\(span.series.prefix { $0 != "-" })")
+        let grade = try decoder.decode(Checked.self, from: outcome.output).statement.grade
+        require(grade == pool.grade, .truth, "a proof gives another grade than the node", "\(span)")
         report.proofs.append(response.body)
     }
 

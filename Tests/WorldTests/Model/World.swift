@@ -95,6 +95,12 @@ final class World {
     var measured: [Reading.ID: Int] = [:]
     /// The first entry whose energy needs an approval.
     var approvalsEntry: Int?
+    /// The accounts that the owner has opened in order to get more allowance.
+    var shells: [String] = []
+    /// The recalls that a fit second reviewer has set out to confirm.
+    var secondedRecalls: Set<Int> = []
+    /// The kW that each reviewer has approved, by year and device.
+    var approvedKilowatts: [String: [String: Int]] = [:]
     var everRecorded: Set<Row> = []
     var lastOutcome = Outcome()
     var report = Report()

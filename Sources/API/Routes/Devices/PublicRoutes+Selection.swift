@@ -32,13 +32,16 @@ extension PublicRoutes {
             "/v1/accounts/{id}/matching",
             "Its active D-RECs that are wholly of some origin, the oldest first.",
             as: EnergyAnswers.matching, id: .account,
-            taking: ["kilowattHours", "country", "vintage", "kind", "offTaker", "cursor"]
+            taking: [
+                "kilowattHours", "country", "vintage", "kind", "offTaker", "minGrade", "cursor",
+            ]
         ) { asked in
             let owner = try await account(asked).id
             var origin = EnergyOrigin()
             origin.country = try country(asked)
             origin.kind = try asked.value("kind", .choice)
             origin.offTaker = try asked.value("offTaker", .choice)
+            origin.minGrade = try asked.value("minGrade", .choice)
             origin.vintage = try asked.value("vintage", .number).map { UInt32(clamping: $0) }
             let count = try asked.value("kilowattHours", .number) ?? .max
             let after = try asked.value("cursor", RequestParameters.cursorText) { LotPosition($0) }

@@ -26,6 +26,7 @@ extension V1 {
         package let profileRoot: Digest?
         package let succeeds: DeviceID?
         package let typeCode: String
+        package var panelWatts: UInt64?
     }
 
     /// Revises a device.
@@ -51,6 +52,7 @@ extension V1 {
         package let offTaker: ProtoOffTaker
         package let profileRoot: Digest?
         package let typeCode: String
+        package var panelWatts: UInt64?
     }
 
     /// Closes or sells a device.

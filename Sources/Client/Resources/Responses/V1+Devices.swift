@@ -34,6 +34,7 @@ extension V1 {
         package let successor: DeviceID?
         package let typeCode: String
         package let wattHours: UInt64
+        package var panelWatts: UInt64?
         package var review: Approval?
         package var suspension: Suspension?
         package var coverage: Coverage?

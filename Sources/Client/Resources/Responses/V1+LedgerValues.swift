@@ -31,6 +31,7 @@ extension V1.Device {
         details.country = country.description
         (details.fuelCode, details.typeCode) = (fuel, type)
         details.capacityWatts = capacityWatts
+        details.panelWatts = panelWatts ?? 0
         details.commissioned = commissioned.rawValue
         (details.grid, details.offTaker, details.source) = (gridConnection, offTaker, dataSource)
         (details.latitudeE2, details.longitudeE2) = (latitude, longitude)

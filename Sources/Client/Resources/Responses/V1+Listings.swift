@@ -19,6 +19,8 @@ extension V1 {
         package let minimumKilowattHours: UInt64
         package let currency: String
         package let price: UInt64?
+        package var reviewed: Bool?
+        package var grades: [ProtoGrade]?
     }
 
     /// One page of a search of the market.
