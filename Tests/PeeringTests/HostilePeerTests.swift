@@ -189,8 +189,10 @@ import Testing
             try await peer.stopReading()
             let vote = Data(count: FrameLimits.message)
             // The sockets' buffers take some; then the queue fills, and the oldest votes go.
+            var votes = 0
             while node.status(Keys[1])?.traffic.droppedVotes ?? 0 < 100 {
                 try #require(node.service.send(vote, to: Keys[1], lane: .votes) == .queued)
+                votes += 1
                 await Task.yield()
             }
             var outcome = SendOutcome.queued
@@ -200,10 +202,13 @@ import Testing
                 if outcome == .queued { queued += 1 }
             }
             #expect(outcome == .overflowed)
-            #expect(queued <= (1 << 20) / vote.count)
             #expect(await node.log.disconnected(Keys[1]) == .tooSlow)
             #expect(node.service.send(vote, to: Keys[1], lane: .bulk) == .notConnected)
             try await node.wait(for: Keys[1]) { $0.traffic.unsent >= 1 }
+            // A slow writer may fill the sockets' buffers only now. It takes the votes first.
+            let traffic = try #require(node.status(Keys[1])).traffic
+            let written = max(0, Int(traffic.sentMessages + traffic.droppedVotes) - votes)
+            #expect(queued - written <= (1 << 20) / vote.count)
         }
     }
 
