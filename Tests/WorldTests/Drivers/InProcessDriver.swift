@@ -142,7 +142,7 @@ struct InProcessDriver: Driver {
 }
 
 /// A result that a task delivers to a waiting thread.
-private final class Promise<Value: Sendable>: Sendable {
+final class Promise<Value: Sendable>: Sendable {
     private let result = Mutex<Result<Value, any Error>>(.failure(WorldError("no result")))
     private let resolved = DispatchSemaphore(value: 0)
 

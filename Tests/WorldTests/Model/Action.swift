@@ -23,6 +23,10 @@ enum Action: CaseIterable, Sendable {
     case inventPlant, openShellAccount, bribeReviewer, flee
     case openRecall, confirmRecall, confirmAlone, appeal, upholdRecall, dismissRecall
     case giveReplacements, takeReplacements
+    case checkMeter, sendSignedReading, bypassMeter
+
+    /// Only a tour has them, since a checked meter shuts out the vendors and loggers of other stories.
+    static let signing: [Action] = [.checkMeter, .sendSignedReading, .bypassMeter]
 
     /// The actions of dishonest producers and reviewers, and the recalls that answer them.
     static let fraud: [Action] = [
@@ -32,7 +36,7 @@ enum Action: CaseIterable, Sendable {
 
     /// The actions that should be refused, and that a tour tries only once.
     static let forbidden: [Action] = [
-        .misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow, .confirmAlone,
+        .misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow, .confirmAlone, .bypassMeter,
     ]
 
     /// The actions that some sequence must get accepted, or the tests would prove nothing of them.
@@ -173,6 +177,9 @@ enum Action: CaseIterable, Sendable {
         case .inventPlant: try world.inventPlant(of: Cast.owner)
         case .openShellAccount: try world.openShellAccount()
         case .bribeReviewer: try world.bribeReviewer()
+        case .checkMeter: try world.checkMeter()
+        case .sendSignedReading: try world.sendSignedReading()
+        case .bypassMeter: try world.bypassMeter()
         case .flee: try world.flee()
         case .openRecall: try world.openRecall()
         case .confirmRecall: try world.confirmRecall()

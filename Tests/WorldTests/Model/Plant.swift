@@ -140,6 +140,9 @@ final class Device {
     var isInvented = false
     /// The earliest day that any auditor has vouched for.
     var approvedFrom = Date.distantFuture
+    /// When an auditor checked its meter's key, and the readings that the meter has signed.
+    var meterChecked: Date?
+    var signedRows: Set<Row> = []
     var closed: Date?
     /// The account that bought it and has not taken it over yet.
     var buyer: String?

@@ -19,7 +19,7 @@ struct Story: Sendable {
     /// do vendors and loggers report the same days as files.
     var isLive = false
     /// The actions to choose from.
-    var actions = Action.allCases.filter { !Action.fraud.contains($0) }
+    var actions = Action.allCases.filter { !(Action.fraud + Action.signing).contains($0) }
     /// Takes the actions in their order instead, and tries each until it is accepted.
     var isTour = false
     /// Replaces the random choice of actions, to repeat a part of a story.
@@ -106,6 +106,13 @@ struct Story: Sendable {
                 .openSale, .openRecall, .confirmRecall, .restore, .appeal, .upholdRecall, .submit,
                 .takeReplacements, .giveBack, .submit, .tradeAmount, .openRecall, .confirmRecall,
                 .submit, .giveReplacements, .passMonth,
+            ], isTour: true),
+        Story(
+            seed: 136, isLive: true,
+            actions: [
+                .checkMeter, .passMonth, .bypassMeter, .sendSignedReading, .sendSignedReading,
+                .replace, .tradeAmount, .openRecall, .confirmRecall, .restore, .passMonth,
+                .bypassMeter, .sendSignedReading, .giveReplacements,
             ], isTour: true),
     ]
 

@@ -43,14 +43,17 @@ extension World {
     }
 
     /// The owner also asks an auditor whom it has brought in itself.
-    func approve(_ device: Device, from time: Date, by auditor: String) throws -> Bool {
+    func approve(_ device: Device, from time: Date, by auditor: String, checksMeter: Bool = false)
+        throws -> Bool
+    {
         let papers = "--subject Plant --note Invoice --devices \(device.id) --json"
         var number = ""
         let isSent = try run(
             "document send --to \(auditor);\(Cast.ownAuditor) \(papers)", as: device.owner
         ) { number = lastOutcome.text.firstMatch(of: /"number":(\d+)/).map { "\($0.1)" } ?? "" }
         guard isSent else { return false }
-        let line = "review approve \(number) --from \(time.dayText)"
+        let line =
+            "review approve \(number) --from \(time.dayText)" + (checksMeter ? " --meters yes" : "")
         if device.owner == Cast.owner, oneIn(4) {
             let isAccepted = try run(line, as: Cast.ownAuditor)
             require(!isAccepted, .evidence, "an owner's own auditor approved its plant")
@@ -63,6 +66,7 @@ extension World {
             if seen.logSize == logSize { device.approvedFrom = known }
             return false
         }
+        if checksMeter { device.meterChecked = now }
         let account = "\(auditor) in \(today.dayText.prefix(4))"
         approvedKilowatts[account, default: [:]][device.id] = device.plant.kilowatts
         require(
@@ -95,12 +99,17 @@ extension World {
             "\(device.id): \(waiting) Wh")
     }
 
-    func checkGrades() throws {
-        guard rules >= 9 else { return }
+    func gradesBySeries() throws -> [String: String] {
         var grades: [String: String] = [:]
         for pool in try list("/v1/projects") as [Pool] {
             for series in pool.series { grades[series.id] = pool.grade }
         }
+        return grades
+    }
+
+    func checkGrades() throws {
+        guard rules >= 9 else { return }
+        let grades = try gradesBySeries()
         var declared: [String: Int] = [:]
         for place in seen.places {
             guard let reading = seen.readings.first(where: { $0.id == place.reading }),
@@ -110,6 +119,7 @@ extension World {
             let isAsStated =
                 switch grade {
                 case "attested": seen.isAttested(reading)
+                case "signed": device.signedRows.contains(reading.stated)
                 case "reviewed": reading.start >= device.approvedFrom
                 default: grade == "declared"
                 }
