@@ -57,6 +57,15 @@ extension OpenAPI {
             "kind": .described(.list(.small), "ReadKind of transaction.proto."),
             "entry": .list(.number), "row": .list(.small),
         ]),
+        "ResolvedMonths": .object([
+            "resolved": .described(.small, "The devices that fitted; request the others again."),
+            "index": requestIndices,
+            "month": .list(.form("^[0-9]{4}-[0-9]{2}$", example: "2021-03")),
+            "dayWattHours": .list(.list(.number)),
+            "dayLimitWattHours": .list(.number), "monthLimitWattHours": .list(.number),
+            "expectedFromWattHours": .list(.number),
+            "expectedToWattHours": .described(.list(.number), "0 where nothing is expected."),
+        ]),
         "DeviceNumbers": .object(["device": .list(.natural)]),
         "EntryNumbers": .object(["entry": .list(.natural)]),
         "ResolvedEntries": .object([

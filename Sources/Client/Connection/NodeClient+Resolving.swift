@@ -107,6 +107,24 @@ extension NodeClient {
         return Dictionary(rows.map { ($0.device, $0) }) { first, _ in first }
     }
 
+    /// The latest twelve months of each device that has readings, latest first.
+    package func latestMonths(of devices: [DeviceID]) async throws -> [DeviceID: [V1.DeviceMonth]] {
+        var months: [DeviceID: [V1.DeviceMonth]] = [:]
+        var open: ArraySlice<DeviceID> = devices[...]
+        while !open.isEmpty {
+            let batch: [DeviceID] = Array(open.prefix(DevicePeriod.requestLimit))
+            let body: CanonicalJSON = ["device": .array(batch.map { .unsigned($0.rawValue) })]
+            guard let found = try await post(body, to: MemberResource.latestMonths) else { break }
+            try Self.check([found.resolved - 1], below: batch.count, columns: [])
+            try Self.check(found.index, below: found.resolved, columns: found.columnLengths)
+            for (row, index) in found.index.enumerated() {
+                months[batch[index], default: []].append(found[row])
+            }
+            open.removeFirst(found.resolved)
+        }
+        return months
+    }
+
     private func readings(ofFirst periods: [DevicePeriod]) async throws -> [[RecordedReads.Read]]? {
         func times(_ time: (DevicePeriod) -> Timestamp) -> CanonicalJSON {
             .array(periods.map { .unsigned(min(time($0), .maximum).rawValue) })

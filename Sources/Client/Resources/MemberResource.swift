@@ -9,6 +9,7 @@ enum MemberResource {
     static let resolvedAssignments = Resource<V1.ResolvedAssignments>("/v1/assignments/resolve")
     static let resolvedReads = Resource<V1.ResolvedReads>("/v1/reads/resolve")
     static let latestReads = Resource<V1.ResolvedReads>("/v1/reads/latest")
+    static let latestMonths = Resource<V1.ResolvedMonths>("/v1/months/latest")
     static let resolvedEntries = Resource<V1.ResolvedEntries>("/v1/entries/resolve")
     static let transactions = Resource<V1.Receipt>("/v1/transactions")
     static let submissions = Resource<V1.SubmissionResults>("/v1/submissions")

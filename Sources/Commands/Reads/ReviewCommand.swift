@@ -6,7 +6,9 @@ import Primitives
 struct ReviewCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "review", abstract: "Approve or reject devices and held readings.",
-        subcommands: [List.self, ProcedureCommand<Approve>.self, ProcedureCommand<Reject>.self])
+        subcommands: [
+            Queue.self, List.self, ProcedureCommand<Approve>.self, ProcedureCommand<Reject>.self,
+        ])
 
     enum Reject: ProcedureName {
         static let usage: Procedures.Usage = (.reject, "52 --note Unreadable")

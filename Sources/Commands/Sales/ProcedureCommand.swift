@@ -33,7 +33,8 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
     static var described: [DescribedOption] {
         procedure.allFields.filter { $0 != .confirmed }.map {
             DescribedOption(
-                name: $0.rawValue, help: procedure.help(for: $0),
+                name: $0.rawValue,
+                help: procedure.help(for: $0) + ($0 == .document ? " Several: 52,53." : ""),
                 form: $0 == procedure.subject ? .positional : .optional)
         }
     }
@@ -73,7 +74,20 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
             let bytes: [UInt8] = try KeyFile.readStart(of: path, count: PhotoEncoder.byteLimit + 1)
             return DocumentFile(name: path, bytes: bytes, slot: slot)
         }
-        let texts: [String: String] = try texts()
+        var texts: [String: String] = try texts()
+        let document: String = RequestField.document.rawValue
+        // Papers name at most 10,000 devices, so a fleet has several.
+        let numbers: [Substring] = texts[document]?.split(separator: ",") ?? []
+        guard Self.procedure.subject == .document, numbers.count > 1 else {
+            return try await perform(texts, files)
+        }
+        for number in numbers {
+            texts[document] = String(number)
+            try await perform(texts, files)
+        }
+    }
+
+    private func perform(_ texts: [String: String], _ files: [DocumentFile]) async throws {
         do {
             try await signing.withBusiness { business in
                 if Self.asksFirst,

@@ -11,7 +11,6 @@ import Workflows
 /// The papers and recalls that await a reviewer, above the held readings.
 struct QueueView {
     let queue: ReviewQueue
-    let names: AccountNames
 
     var card: HTML {
         let title: HTML = tr("Devices and recalls")
@@ -34,15 +33,14 @@ struct QueueView {
     private func row(_ recall: RecallCase) -> [HTML] {
         [
             .link(.recall(recall.number), tr("Recall {number}", ["number": recall.number.urlText])),
-            HTML(user: names[recall.first.producer]), .empty, "\(grouped: recall.kilowattHours)",
+            HTML(user: queue.names[recall.first.producer]), .empty,
+            "\(grouped: recall.kilowattHours)",
             .date(recall.first.opened),
         ]
     }
 
     private func row(_ papers: ReviewQueue.Papers) -> [HTML] {
         let header: V1.DocumentHeader = papers.document.header
-        let watts: UInt64 = papers.devices.reduce(0) { $0 + $1.capacityWatts }
-        let waiting: UInt64 = papers.devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
         let label: HTML = tr(
             "Approve {count} device", plural: "Approve {count} devices", count: papers.devices.count
         )
@@ -50,8 +48,8 @@ struct QueueView {
             .cell(
                 .link(.paper(header.number), papers.document.problem.map { HTML($0) } ?? label),
                 detail: HTML(user: papers.document.fields["subject"] ?? "")),
-            HTML(user: names[header.author]), "\(decimal: watts.thousandth)",
-            "\(decimal: waiting.thousandth)", .date(header.time),
+            HTML(user: queue.names[header.author]), "\(decimal: papers.watts.thousandth)",
+            "\(decimal: papers.waitingWattHours.thousandth)", .date(header.time),
         ]
     }
 }

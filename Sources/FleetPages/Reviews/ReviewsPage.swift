@@ -27,11 +27,7 @@ struct ReviewsPage: VisitorPage {
         var view: ReviewListView = ReviewListView(
             model: try await .load(query, visitor, context, summaries), notice: notice)
         if visitor.isReviewer {
-            let queue: ReviewQueue = try await ReviewQueue(of: business)
-            let names: AccountNames = try await client.names(
-                of: queue.papers.map(\.document.header.author) + queue.recalls.map(\.first.producer)
-            )
-            view.queue = QueueView(queue: queue, names: names).card
+            view.queue = QueueView(queue: try await ReviewQueue(of: business)).card
         }
         return .page(view.page)
     }

@@ -47,6 +47,7 @@ struct DRECPage: Sendable {
             body: """
                 \(HTML.suspensions(record.standing.parts))<p class="lead">\(origin)</p>
                 \(verdict.html(checking: range.description))\(truncation(of: record))\
+                \(evidence.ladder)\(try await evidence.vouchers(&names))\
                 <div class="grid">
                 <section class="w7"><h2>\(isOne ? tr("Its history") : tr("Their history"))</h2>
                 \(life.isEmpty ? noHistory : life)\
@@ -56,7 +57,6 @@ struct DRECPage: Sendable {
                 \(try await about(record, project, presented: presented, &names))\
                 <details><summary>\(tr("Proof file, hashes and JSON"))</summary>
                 \(try await facts(record, &names))</details></section></div>
-                \(evidence.ladder)\(try await evidence.vouchers(&names))\
                 \(claims.html(all: "/v1/drecs/\(range)/provenance"))\
                 <details><summary>\(tr("Where each watt-hour came from and went"))</summary>
                 \(try await lineage(record, &names))

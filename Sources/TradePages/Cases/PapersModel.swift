@@ -10,15 +10,11 @@ import Workflows
 /// Papers about devices, with the reasons for a closer look at some of them.
 struct PapersModel {
     private static let pageSize: Int = 25
-    /// Each look-up of look-alikes is a request, so only the largest devices get one.
-    private static let lookUps: Int = 200
 
     let thread: DocumentThread
     /// The doubtful ones first, and then the largest.
     var devices: [V1.Device]
     var findings: [DeviceID: [HTML]] = [:]
-    /// The number of devices that were not compared with those of other papers.
-    var notCompared: Int = 0
     var pageNumber: Int = 1
     var months: [DeviceID: [V1.DeviceMonth]] = [:]
 
@@ -54,40 +50,26 @@ struct PapersModel {
 
     mutating func show(page number: Int, _ client: NodeClient) async throws {
         pageNumber = min(max(1, number), pageCount)
-        for device in shown where device.readCount > 0 {
-            months[device.id] = try await client.page(.months(of: device.id), after: nil, limit: 12)
-                .items
-        }
+        months = try await client.latestMonths(of: shown.filter { $0.readCount > 0 }.map(\.id))
     }
 
     private mutating func note(_ finding: HTML, on device: V1.Device) {
         findings[device.id, default: []].append(finding)
     }
 
-    /// Small plants are built in series, so only another owner's twin is doubtful for them.
     private mutating func findLookAlikes(_ client: NodeClient) async throws {
-        var known: [PlantLikeness: [V1.Device]] = [:]
-        let own: [PlantLikeness?: [V1.Device]] = Dictionary(grouping: devices) {
-            $0.details.flatMap(PlantLikeness.init)
-        }
-        for device in devices {
-            guard let likeness = device.details.flatMap(PlantLikeness.init) else { continue }
-            if known[likeness] == nil, known.count < Self.lookUps {
-                known[likeness] = try await client.all(.devices(likeness: likeness.hash))
-            }
-            if known[likeness] == nil { notCompared += 1 }
-            let isLarge: Bool = device.capacityWatts >= PlantLikeness.distinctWatts
-            let twin: V1.Device? = (known[likeness] ?? own[likeness] ?? []).first {
-                $0.id != device.id && $0.id != device.predecessor && $0.id != device.successor
-                    && (isLarge || $0.owner != device.owner)
-            }
-            guard let twin else { continue }
-            note(
+        let found: LookAlikes = try await LookAlikes(of: devices, client)
+        for (device, twin) in found.twins {
+            findings[device, default: []].append(
                 tr(
                     """
                     It may be registered twice: <a>{id}</a> has the same position, capacity and \
                     commissioning date.
-                    """, ["id": twin.id.description], link: "/devices/\(twin.id)"), on: device)
+                    """, ["id": twin.description], link: "/devices/\(twin)"))
+        }
+        for device in found.tooCommon {
+            findings[device, default: []].append(
+                tr("Thousands of devices have the same position, capacity and commissioning date."))
         }
     }
 }

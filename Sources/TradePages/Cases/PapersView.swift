@@ -105,12 +105,7 @@ struct PapersView {
         func link(_ number: Int) -> String? {
             (1...model.pageCount).contains(number) ? path.with("page", "\(number)").text : nil
         }
-        let rest: HTML = tr(
-            "{count} smaller device was compared only with the others of these papers.",
-            plural: "{count} smaller devices were compared only with the others of these papers.",
-            count: model.notCompared)
-        return (model.notCompared > 0 ? .note(rest) : .empty)
-            + .pager(previous: link(model.pageNumber - 1), next: link(model.pageNumber + 1))
+        return .pager(previous: link(model.pageNumber - 1), next: link(model.pageNumber + 1))
     }
 
     private var papers: HTML {

@@ -50,10 +50,9 @@ struct RecallPage: VisitorPage {
             visitor: visitor, form: form)
         let devices: [DeviceID: V1.Device] = try await client.devices(
             recall.devices.devices.prefix(Self.devicesShown))
-        for device in devices.values.sorted(by: { $0.id < $1.id }) {
-            let months = try await client.page(.months(of: device.id), after: nil, limit: 12)
-            view.devices.append((device, months.items))
-        }
+        let months: [DeviceID: [V1.DeviceMonth]] = try await client.latestMonths(
+            of: Array(devices.keys))
+        view.devices = devices.values.sorted { $0.id < $1.id }.map { ($0, months[$0.id] ?? []) }
         do {
             view.thread = try await business.thread(recall.first.document)
         } catch is UnreadableDocument {

@@ -133,6 +133,33 @@ class GradeTests(ClaimNetwork):
         self.submit_days("roof", 2, [900_000])
         self.assertEqual(self.issued(), {"reviewed": 2_000_000})
 
+    def test_one_command_approves_several_papers_and_stops_at_a_wrong_number(self):
+        plants = [self.plant(name, "--capacity-kw", "250") for name in ("first", "second", "third")]
+        for name in ("first", "second", "third"):
+            self.submit_days(name, 1, [1_100_000])
+        first, second, third = map(self.papers, plants)
+        self.drec("review", "queue", *self.auditor, says="papers: 1 device, 250 kW, 1100 kWh wait")
+        terms = ["--from", "2026-06-01", *self.auditor]
+        self.drec("review", "approve", f"{first},{second},999999,{third}", *terms, code=REFUSED, says="no such document")
+        queue = map(json.loads, self.network.run("review", "queue", "--json", *self.auditor).stdout.splitlines())
+        self.assertEqual([(one["kind"], str(one["number"])) for one in queue if one["owner"] == self.owner[3]],
+                         [("papers", third)])
+        self.assertEqual(self.issued(), {"reviewed": 2_200_000})
+
+    def test_an_invented_plant_its_twin_and_twenty_copies_get_one_allowance(self):
+        self.plant("invented", "--capacity-kw", "250")
+        self.plant("twin", "--capacity-kw", "250", "--accept-doubts")
+        homes = [f"home-{number}" for number in range(20)]
+        table = "".join(f"{name},KEN,-1,36.5,5,2021-01-05\n" for name in homes)
+        self.drec("device", "import", self.write("homes.csv", f"name,country,lat,lon,kW,since\n{table}"),
+                  "--accept-doubts", *self.owner)
+        lines = [hours(name, "2026-06-01T00:00Z", [20_000] * 30, DAY_MINUTES) for name in homes]
+        lines += [hours(name, "2026-06-01T00:00Z", [900_000] * 30, DAY_MINUTES) for name in ("invented", "twin")]
+        self.drec("readings", "submit", self.write("all.csv", "device,start,end,wh\n" + "".join(lines)), *self.owner)
+        self.assertEqual(self.issued(), {"declared": 1_000_000})
+        devices = self.get(f"/v1/devices?owner={self.owner[3]}")["items"]
+        self.assertEqual(sum(device.get("waitingWattHours", 0) for device in devices), 65_000_000)
+
     def run_with_kills(self, arguments):
         """Kills the command and the node after each transaction that the node takes, until none is left."""
         for _ in range(3):

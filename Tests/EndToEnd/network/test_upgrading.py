@@ -202,7 +202,8 @@ class UpgradeTests(unittest.TestCase):
         self.assertGreater(len(written), 3)
         network.replace(3, DREC)
         network.await_connected()
-        done = network.set_rules(rules)
+        # Its unapproved device goes on issuing.
+        done = network.set_rules(rules, "--production")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.withdraw(network, "solar", account)
         self.assertEqual(network.get(3, "/v1/totals")["accounts"], accounts + 6 + len(written))

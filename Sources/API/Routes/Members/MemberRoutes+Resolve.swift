@@ -80,6 +80,7 @@ extension MemberRoutes {
                 .response(to: request)
         }
         addReadings(to: &table)
+        addMonths(to: &table)
     }
 
     private func addReadings(to table: inout RouteTable) {
@@ -154,7 +155,7 @@ extension MemberRoutes {
         return Self.columns(columns, of: found).with(["channel": .array(channels)])
     }
 
-    private static func numbers(_ name: String, in request: Request) async throws -> [UInt64] {
+    static func numbers(_ name: String, in request: Request) async throws -> [UInt64] {
         try await JSONMembers(parsing: json(of: request), names: [name])
             .column(name, of: "numbers") { $0.unsigned }
     }
@@ -185,7 +186,7 @@ extension MemberRoutes {
     }
 
     /// - Parameter results: the records of each item of the request, from the first one on.
-    private static func columns<Record>(
+    static func columns<Record>(
         _ columns: [String: @Sendable (Record) -> CanonicalJSON], of results: [[Record]]
     ) -> CanonicalJSON {
         let records = results.flatMap(\.self)

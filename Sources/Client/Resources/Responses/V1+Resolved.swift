@@ -35,6 +35,34 @@ extension V1 {
         var columnLengths: [Int] { [device.count, owner.count, buyer.count, status.count] }
     }
 
+    /// Months in columns. `index` is the position of a device in the request.
+    struct ResolvedMonths: Response {
+        /// The devices, from the first one on, whose months fitted into the response.
+        let resolved: Int
+        let index: [Int]
+        let month: [CivilMonth]
+        let dayWattHours: [[UInt64]]
+        let dayLimitWattHours: [UInt64]
+        let monthLimitWattHours: [UInt64]
+        let expectedFromWattHours: [UInt64]
+        let expectedToWattHours: [UInt64]
+
+        var columnLengths: [Int] {
+            [dayLimitWattHours, monthLimitWattHours, expectedFromWattHours, expectedToWattHours]
+                .map(\.count) + [month.count, dayWattHours.count]
+        }
+
+        subscript(row: Int) -> DeviceMonth {
+            let isExpected: Bool = expectedToWattHours[row] > 0
+            return DeviceMonth(
+                dayLimitWattHours: dayLimitWattHours[row], dayWattHours: dayWattHours[row],
+                expectedFromWattHours: isExpected ? expectedFromWattHours[row] : nil,
+                expectedToWattHours: isExpected ? expectedToWattHours[row] : nil,
+                month: month[row], monthLimitWattHours: monthLimitWattHours[row],
+                wattHours: dayWattHours[row].reduce(0, &+))
+        }
+    }
+
     /// Attested projects in columns. `index` is the position of a device in the request.
     struct ResolvedAssignments: Response {
         let index: [Int]
