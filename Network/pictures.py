@@ -216,7 +216,7 @@ def review(reader: Reader) -> None:
     reader.fill(reader.main.locator("#decision"), {"Reason": quoted("No papers")})
     reader.click("Decline what is not approved")
     reader.click("Yes, decline")
-    expect(reader.main).to_contain_text("The papers are declined.")
+    expect(reader.main).to_contain_text("Declined: D")
 
 
 def main() -> None:

@@ -90,6 +90,7 @@ package struct Business: Sendable {
         return switch procedure {
         case .confirmRecall: try await consequences(ofConfirming: recallCase(&input))
         case .approve: try await consequences(ofApproving: &input)
+        case .reject: try await consequences(ofRejecting: &input)
         default: nil
         }
     }

@@ -4,7 +4,8 @@ package import Primitives
 /// For registered devices, the others that may be the same plant.
 package struct LookAlikes {
     package private(set) var twins: [DeviceID: DeviceID] = [:]
-    /// Devices with more look-alikes than a response takes, which the caller must treat as doubtful.
+    /// Devices with more look-alikes than a response takes, which the caller must treat as
+    /// doubtful.
     package private(set) var tooCommon: [DeviceID] = []
 
     /// Small plants are built in series, so only another owner's twin counts for them.

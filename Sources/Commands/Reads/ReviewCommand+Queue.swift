@@ -1,6 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
+import Localization
 import Primitives
 import Wire
 import Workflows
@@ -17,6 +18,7 @@ extension ReviewCommand {
 
         func run() async throws {
             try await signing.withBusiness { business in
+                let reviewer: V1.Account = try await business.client.get(.account(business.account))
                 let queue: ReviewQueue = try await ReviewQueue(of: business)
                 for recall in queue.recalls {
                     show(
@@ -29,9 +31,11 @@ extension ReviewCommand {
                         \(papers.devices.count.counted("device")), \(papers.watts.thousandth) kW, \
                         \(papers.waitingWattHours.thousandth) kWh wait
                         """
-                    show("papers", header.number, of: header.author, header.time, summary)
+                    show(
+                        "papers", header.number, of: header.author, header.time,
+                        papers.document.problem?.description ?? summary)
                 }
-                let held: [V1.Review] = try await held(for: business)
+                let held: [V1.Review] = try await held(for: reviewer, business.client)
                 for review in held {
                     show(
                         "readings", review.entry, of: review.account, review.submitted,
@@ -46,11 +50,11 @@ extension ReviewCommand {
         }
 
         /// The oldest first, and only of owners that the account may review.
-        private func held(for business: Business) async throws -> [V1.Review] {
-            let held: [V1.Review] = try await business.client.all(.reviews(status: .held))
-            let accounts: [AccountID: V1.Account] = try await business.client.accounts(
-                held.map(\.account) + [business.account])
-            guard let reviewer = accounts[business.account] else { return [] }
+        private func held(for reviewer: V1.Account, _ client: NodeClient) async throws -> [V1
+            .Review]
+        {
+            let held: [V1.Review] = try await client.all(.reviews(status: .held))
+            let accounts: [AccountID: V1.Account] = try await client.accounts(held.map(\.account))
             return held.reversed().filter { accounts[$0.account].map(reviewer.mayReview) == true }
         }
 

@@ -109,7 +109,10 @@ extension Procedure {
             effects.map { (.sentences([HTML($0), reason]), tr("Yes, recall them")) }
         case .reject:
             (
-                .sentences([tr("The energy of these devices goes on waiting."), reason]),
+                .sentences([
+                    effects.map { HTML($0) } ?? .empty,
+                    tr("The energy of these devices goes on waiting."), reason,
+                ]),
                 tr("Yes, decline")
             )
         case .appeal:

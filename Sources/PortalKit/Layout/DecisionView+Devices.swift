@@ -15,7 +15,8 @@ extension DecisionView.Item {
     ) {
         let capacity: HTML = "\(decimal: device.capacityWatts.thousandth) kW"
         self.init(
-            "\(device.id.description) · \(device.kind.phrase)",
+            device.kind == .notStated
+                ? HTML(device.id.description) : "\(device.id.description) · \(device.kind.phrase)",
             detail: "\(capacity) · \(Language.current.country(device.country.description))")
         let notStated: HTML = tr("Not stated")
         let meter: HTML =
@@ -53,7 +54,8 @@ extension DecisionView.Item {
                 "{month}: {amount} kWh",
                 ["month": month.month, "amount": PhraseValue.number(month.wattHours.thousandth)])
             var bar: BarChart.Bar = BarChart.Bar(
-                String(month.month.month), month.wattHours, title: title.localized)
+                Language.current.shortMonthName(month.month.month), month.wattHours,
+                title: title.localized)
             // The expectation is for a whole month, and the readings may cover a part of it.
             let days: UInt64 = UInt64(month.dayWattHours.count { $0 > 0 })
             bar.target = month.expectedToWattHours.map { $0 * days / UInt64(month.month.dayCount) }

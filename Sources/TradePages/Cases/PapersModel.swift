@@ -12,6 +12,7 @@ struct PapersModel {
     private static let pageSize: Int = 25
 
     let thread: DocumentThread
+    let declined: DeviceRanges
     /// The doubtful ones first, and then the largest.
     var devices: [V1.Device]
     var findings: [DeviceID: [HTML]] = [:]
@@ -32,7 +33,8 @@ struct PapersModel {
         let devices: [V1.Device] = try await client.devices(named.devices).values.sorted {
             ($1.capacityWatts, $0.id) < ($0.capacityWatts, $1.id)
         }
-        var model: PapersModel = PapersModel(thread: thread, devices: devices)
+        var model: PapersModel = PapersModel(
+            thread: thread, declined: thread.declinedDevices, devices: devices)
         try await model.findLookAlikes(client)
         for device in devices {
             if device.suspension != nil { model.note(tr("It is suspended."), on: device) }

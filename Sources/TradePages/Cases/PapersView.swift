@@ -28,6 +28,7 @@ struct PapersView {
 
     private var first: OpenedDocument { model.thread.first }
     private var path: PortalURL { .paper(model.thread.number) }
+    private var declined: DeviceRanges { model.declined }
     private var approved: Int { model.devices.count(where: model.isApproved) }
 
     private var missing: [FileSlot] {
@@ -37,11 +38,12 @@ struct PapersView {
 
     var page: PortalPage {
         let count: Int = model.devices.count
+        let open: Int = model.devices.count { !model.isApproved($0) && !declined.contains($0.id) }
         let question: Phrase =
-            isReviewer && approved < count
+            isReviewer && open > 0
             ? Phrase(
                 "Approve {count} device of {name}?", plural: "Approve {count} devices of {name}?",
-                count: count, ["name": PhraseValue.user(owner.name)]) : model.thread.subject
+                count: open, ["name": PhraseValue.user(owner.name)]) : model.thread.subject
         var view: DecisionView = DecisionView(question, menu: isReviewer ? .reviews : .papers)
         view.subtitle = .sentences([
             tr(
@@ -93,6 +95,7 @@ struct PapersView {
             item.amount = tr(
                 "{energy} kWh wait", ["energy": PhraseValue.number(waiting.thousandth)])
         }
+        if declined.contains(device.id) { item.badge = .status(tr("Declined"), .bad) }
         if model.isApproved(device) { item.badge = .status(tr("Approved"), .good) }
         if isReviewer {
             let id: String = device.id.description
@@ -130,7 +133,8 @@ struct PapersView {
         let approve: ProcedureForm = ProcedureForm(.approve, at: path, form)
         let terms: HTML = .folded(
             tr("First day and meters"),
-            isOpen: form.values.filled("from") != nil || form.values.filled("meters") != nil,
+            isOpen: !earlyReadings.isEmpty || form.values.filled("from") != nil
+                || form.values.filled("meters") != nil,
             approve.optional(.from, .meters))
         let reason: HTML = DecisionView.reason(
             form,
@@ -166,13 +170,13 @@ struct PapersView {
             }.map(\.month)
         }
         guard let month = early.min() else { return .empty }
-        return .note(
+        return .notice(
             tr(
                 """
                 Some readings precede the first day, at least since {month}. Set an earlier first \
                 day to cover them.
                 """,
-                ["month": month]))
+                ["month": month]), .waiting)
     }
 
     private var revocation: HTML {

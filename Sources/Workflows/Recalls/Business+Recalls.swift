@@ -53,11 +53,20 @@ extension Business {
         }
         let owed: UInt64 = holders.filter { $0.account != recall.first.producer }
             .reduce(0) { $0 + $1.kilowattHours }
-        return Phrase(
+        let effect: Phrase = Phrase(
             """
             This freezes {shares}. The producer will owe {owed} kWh. Only the initiative can \
             undo it.
             """, ["shares": PhraseValue.list(shares.map(\.phraseValue)), "owed": owed])
+        let reasons: V1.DocumentHeader = try await header(recall.first.document)
+        guard !([reasons.author] + reasons.readers).contains(account) else { return effect }
+        let warning: Phrase = Phrase(
+            """
+            The reasons were not sent to you. Confirm only if you have checked the devices \
+            yourself.
+            """
+        )
+        return Phrase(sentences: [effect, warning])
     }
 
     /// The second reviewer's own node computes the D-RECs again, instead of trusting the first.

@@ -28,9 +28,10 @@ extension Business {
         try input.invalid.check()
         let reason: AnyAction? =
             note.isEmpty ? nil : try await reply(["note": note], [], to: number)
-        var sentences: [Phrase] = [
-            review.revoke ? Phrase("The approval is revoked.") : Phrase("The papers are approved.")
-        ]
+        let approval: Phrase =
+            chosen.map { Phrase("Approved: {devices}.", ["devices": $0.text]) }
+            ?? Phrase("The papers are approved.")
+        var sentences: [Phrase] = [review.revoke ? Phrase("The approval is revoked.") : approval]
         if header.kind == .evidence {
             let devices: [V1.Device] = try await devices(
                 of: header, among: chosen, revokes: review.revoke)
@@ -63,18 +64,31 @@ extension Business {
             throw ClientFailure.refused(
                 Phrase("Only papers that were sent to you can be declined."))
         }
-        var fields: [String: String] = ["note": note, "declined": ""]
-        if header.kind == .evidence {
-            let devices: [V1.Device] = try await devices(of: header, among: chosen, revokes: false)
-            let open: [DeviceID] = devices.filter { $0.review?.document != number }.map(\.id)
-            guard !open.isEmpty else {
-                throw ClientFailure.refused(
-                    Phrase("These devices are approved. Revoke the approval first."))
-            }
-            fields["declined"] = DeviceRanges(open).text
+        let devices: DeviceRanges? =
+            header.kind == .evidence ? try await unapproved(in: header, among: chosen) : nil
+        try await submit(reply(["note": note, "declined": devices?.text ?? ""], [], to: number))
+        let message: Phrase? = devices.map { Phrase("Declined: {devices}.", ["devices": $0.text]) }
+        return Outcome(number: number, message: message ?? Phrase("The papers are declined."))
+    }
+
+    private func unapproved(in papers: V1.DocumentHeader, among chosen: DeviceRanges?) async throws
+        -> DeviceRanges
+    {
+        let open: [V1.Device] = try await devices(of: papers, among: chosen, revokes: false)
+            .filter { $0.review?.document != papers.number }
+        guard !open.isEmpty else {
+            throw ClientFailure.refused(
+                Phrase("These devices are approved. Revoke the approval first."))
         }
-        try await submit(reply(fields, [], to: number))
-        return Outcome(number: number, message: Phrase("The papers are declined."))
+        return DeviceRanges(open.map(\.id))
+    }
+
+    func consequences(ofRejecting input: inout RequestReader) async throws -> Phrase? {
+        guard let header = try await client.find(.document(input.subject(.document))),
+            header.kind == .evidence
+        else { return nil }
+        let devices: DeviceRanges = try await unapproved(in: header, among: input.devices())
+        return Phrase("You decline {devices}.", ["devices": devices.text])
     }
 
     private func company(in header: V1.DocumentHeader, revokes: Bool) async throws -> AccountID {
@@ -128,6 +142,8 @@ extension Business {
             of: header, among: input.devices(), revokes: false)
         let watts: UInt64 = devices.reduce(0) { $0 + $1.capacityWatts }
         let waiting: UInt64 = devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
+        let covered: UInt64 = try await ApprovalTerms(&input).coveredWattHours(
+            of: devices, by: account, client)
         let approval: Phrase = Phrase(
             "You approve {count} device of {name}, with {capacity} kW: {devices}.",
             plural: "You approve {count} devices of {name}, with {capacity} kW: {devices}.",
@@ -139,9 +155,14 @@ extension Business {
             ])
         let issue: Phrase = Phrase(
             "Up to {energy} kWh that wait are issued, and only a recall can take them back.",
-            ["energy": PhraseValue.number(waiting.thousandth)])
+            ["energy": PhraseValue.number(covered.thousandth)])
+        let rest: Phrase = Phrase(
+            "{energy} kWh precede the first day, and go on waiting.",
+            ["energy": PhraseValue.number((waiting - covered).thousandth)])
         let publicity: Phrase = Phrase("An approval is public and names your company.")
-        return Phrase(sentences: [approval] + (waiting > 0 ? [issue] : []) + [publicity])
+        return Phrase(
+            sentences: [approval] + (covered > 0 ? [issue] : []) + (covered < waiting ? [rest] : [])
+                + [publicity])
     }
 
     /// Issues the rows that the approval covers. The ledger lists what is left, so an interrupted

@@ -6,7 +6,7 @@ import Wire
 
 /// The papers and recalls that await an account's decision, the oldest first.
 package struct ReviewQueue: Sendable {
-    /// Papers with their devices.
+    /// Papers with their undecided devices.
     package struct Papers: Sendable {
         package let document: OpenedDocument
         package let devices: [V1.Device]
@@ -16,9 +16,6 @@ package struct ReviewQueue: Sendable {
             devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
         }
     }
-
-    /// Each may name 10,000 devices, which have to be looked up.
-    private static let papersShown: Int = 20
 
     package var papers: [Papers] = []
     /// The number of later papers, which are not loaded.
@@ -31,48 +28,24 @@ package struct ReviewQueue: Sendable {
 
     package init(of business: Business) async throws {
         let client: NodeClient = business.client
-        let waiting: [V1.DocumentHeader] = try await Self.undecided(by: business.account, client)
-        let documents: [OpenedDocument] = try await business.documents.open(
-            Array(waiting.prefix(Self.papersShown)))
-        let named: [[DeviceID]] = documents.map { document in
-            DeviceRanges(document.fields["devices"] ?? "").map { Array($0.devices) } ?? []
+        let undecided: UndecidedPapers = try await UndecidedPapers(of: business)
+        let named: [[DeviceID]] = undecided.papers.map {
+            $0.devices.map { Array($0.devices) } ?? []
         }
         let devices: [DeviceID: V1.Device] = try await client.devices(named.joined())
-        papers = zip(documents, named).map { document, ids in
-            Papers(document: document, devices: ids.compactMap { devices[$0] })
+        papers = zip(undecided.papers, named).map { papers, ids in
+            Papers(document: papers.document, devices: ids.compactMap { devices[$0] })
         }
-        morePapers = waiting.count - papers.count
+        morePapers = undecided.more
         let all: [RecallCase] = RecallCase.all(try await client.allIfSupported(.recalls()) ?? [])
         let accounts: [AccountID: V1.Account] = try await client.accounts(
-            all.flatMap { [$0.first.opener, $0.first.producer] } + documents.map(\.header.author)
+            all.flatMap { [$0.first.opener, $0.first.producer] }
+                + papers.map(\.document.header.author)
                 + [business.account])
         names = AccountNames(accounts.compactMapValues(\.legalName))
         recalls = all.reversed().filter { recall in
             accounts[business.account].map { recall.awaits($0, among: accounts) } ?? false
         }
-    }
-
-    /// Papers whose latest version the account has neither approved nor answered.
-    private static func undecided(by account: AccountID, _ client: NodeClient) async throws
-        -> [V1.DocumentHeader]
-    {
-        let documents: [V1.DocumentHeader] = try await client.all(
-            .documents(party: account, kind: .evidence))
-        var latest: [LogIndex: LogIndex] = [:]
-        for reply in documents where reply.author == account {
-            latest[reply.thread] = max(reply.number, latest[reply.thread] ?? reply.number)
-        }
-        for entry in try await client.all(.transactions(account: account, action: .reviewDocument))
-        {
-            guard entry.account == account, case .reviewDocument(let review) = entry.action else {
-                continue
-            }
-            latest[review.document] = max(entry.entry, latest[review.document] ?? entry.entry)
-        }
-        return documents.filter { papers in
-            papers.thread == papers.number && papers.author != account && !papers.withdrawn
-                && (latest[papers.number].map { $0 < papers.entry } ?? true)
-        }.reversed()
     }
 }
 

@@ -227,10 +227,12 @@ extension Business {
     }
 
     /// Why the D-RECs of the sale can be neither invoiced nor delivered now; nil if they can.
-    private func doubt(about deal: Deal) async throws -> Phrase? {
+    private func doubt(about deal: Deal, refusing verdicts: Set<Standing.Verdict> = [.doubted])
+        async throws -> Phrase?
+    {
         guard deal.stage != .cancelled else { return nil }
         do {
-            try await client.requireUsable(ranges(of: deal), refusing: [.doubted])
+            try await client.requireUsable(ranges(of: deal), refusing: verdicts)
             return nil
         } catch ClientFailure.refused(let reason) {
             return reason.phrase
@@ -263,16 +265,13 @@ extension Business {
 
     private func certificateWarnings(about deal: Deal) async throws -> SaleWarnings {
         guard let sale = deal.sale else { return SaleWarnings() }
+        guard sale.status.isOpen else { return try await warnings(aboutDelivered: deal) }
         if let doubt = try await doubt(about: deal) {
-            guard sale.status.isOpen else {
-                let isUnsettled: Bool = deal.validInvoices.isEmpty || !deal.account.payable.isEmpty
-                return SaleWarnings(sentences: [doubt], stopsSale: isUnsettled)
-            }
             let advice: Phrase = Phrase(
                 "The sale cannot be delivered now. The buyer should not pay, and may cancel it.")
             return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])], stopsSale: true)
         }
-        guard sale.status.isOpen, let terms = deal.terms else { return SaleWarnings() }
+        guard let terms = deal.terms else { return SaleWarnings() }
         let found: Allocation = try await allocate(terms, of: deal.seller, in: sale.entry)
         guard found.shortage != nil else { return SaleWarnings() }
         let shortage: Phrase = Phrase(
@@ -281,6 +280,18 @@ extension Business {
             device may be suspended, or the project page may have changed.
             """, ["matching": found.ranges.kilowattHours, "wanted": terms.kilowattHours])
         return SaleWarnings(sentences: [shortage])
+    }
+
+    /// Recalled D-RECs stop no payment, since their producer must replace them.
+    private func warnings(aboutDelivered deal: Deal) async throws -> SaleWarnings {
+        guard let fault = try await doubt(about: deal, refusing: [.frozen, .doubted]) else {
+            return SaleWarnings()
+        }
+        guard let doubt = try await doubt(about: deal) else {
+            return SaleWarnings(sentences: [fault])
+        }
+        let isUnsettled: Bool = deal.validInvoices.isEmpty || !deal.account.payable.isEmpty
+        return SaleWarnings(sentences: [doubt], stopsSale: isUnsettled)
     }
 
     private func paymentWarnings(_ invoice: Invoice, _ seller: V1.Account?) async throws -> [Phrase]

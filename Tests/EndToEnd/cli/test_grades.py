@@ -78,7 +78,7 @@ class GradeTests(ClaimNetwork):
                        grades=[{"grade": "reviewed", "wattHours": 1_500_000}])
 
         recall = self.open_recall(invented)
-        self.drec("recall", "confirm", recall, "--yes", *self.operator)
+        self.drec("recall", "confirm", recall, "--yes", *self.operator, says="The reasons were not sent to you")
         self.assertHas(self.get(f"/v1/recalls/{recall}"), ranges=[f"{declared}-1..900", f"{reviewed}-1..2101"],
                        owedKilowattHours=2101)
         self.assertHas(self.report(), eligible=0, leftOut=1_500_000)
@@ -123,6 +123,11 @@ class GradeTests(ClaimNetwork):
         statement = self.network.get(f"/redemptions/{self.redemptions()[0]['entry']}")[1].decode()
         self.assertIn("Reviewed: an independent reviewer", statement)
 
+        warning = "certificates of this project as false"
+        self.assertNotIn(warning, self.network.get(f"/pages/{page}")[1].decode())
+        self.drec("recall", "confirm", self.open_recall(other), "--yes", *self.operator)
+        self.assertIn(warning, self.network.get(f"/pages/{page}")[1].decode())
+
     def test_the_next_file_issues_what_waited_for_a_suspended_reviewer(self):
         self.auditor = self.account("auditor")
         self.drec(*self.approving(self.plant("roof", "--capacity-kw", "250")))
@@ -145,6 +150,18 @@ class GradeTests(ClaimNetwork):
         self.assertEqual([(one["kind"], str(one["number"])) for one in queue if one["owner"] == self.owner[3]],
                          [("papers", third)])
         self.assertEqual(self.issued(), {"reviewed": 2_200_000})
+
+    def test_papers_stay_in_the_queue_until_each_device_is_decided(self):
+        first, second, third = (self.plant(name) for name in ("one", "two", "three"))
+        self.auditor = self.account("auditor")
+        papers = self.papers(first, second, third)
+        self.drec("review", "approve", papers, "--devices", first, "--note", "Seen", *self.auditor,
+                  says=f"Approved: {first}.")
+        self.drec("review", "queue", *self.auditor, says="papers: 2 devices")
+        self.drec("review", "reject", papers, "--devices", second, "--note", "No roof", *self.auditor)
+        self.drec("review", "queue", *self.auditor, says="papers: 1 device,")
+        self.drec("review", "reject", papers, "--note", "No roofs", *self.auditor, says="Declined: ")
+        self.assertNotIn("papers", self.network.run("review", "queue", *self.auditor).stdout)
 
     def test_an_invented_plant_its_twin_and_twenty_copies_get_one_allowance(self):
         self.plant("invented", "--capacity-kw", "250")

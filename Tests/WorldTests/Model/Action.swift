@@ -25,7 +25,8 @@ enum Action: CaseIterable, Sendable {
     case giveReplacements, takeReplacements
     case checkMeter, sendSignedReading, bypassMeter
 
-    /// Only a tour has them, since a checked meter shuts out the vendors and loggers of other stories.
+    /// Only a tour has them, since a checked meter shuts out the vendors and loggers of other
+    /// stories.
     static let signing: [Action] = [.checkMeter, .sendSignedReading, .bypassMeter]
 
     /// The actions of dishonest producers and reviewers, and the recalls that answer them.

@@ -1,9 +1,4 @@
 import Foundation
-import Ledger
-import Primitives
-import Wire
-
-@testable import Client
 
 /// A meter signs what it measures, an auditor checks its key, and the owner's program passes the
 /// signed readings on.
@@ -14,7 +9,7 @@ extension World {
         guard signingDevice == nil,
             let device = pick(devices.filter { !$0.isAttested && $0.plant.reportsEnergy })
         else { return false }
-        _ = try KeyFile.create(at: "\(folder)/meter.key")
+        _ = try execute("key new @meter.key")
         return try run("device hand-over \(device.id) --meter-key @meter.key", as: device.owner)
             && approve(
                 device, from: device.plant.readingTimes[0], by: Cast.auditors[1], checksMeter: true)
@@ -64,46 +59,5 @@ extension World {
             "a changed reading is refused without its reason",
             "\(refusal ?? "") \(lastOutcome.text)")
         return isAccepted
-    }
-
-    /// Submits `row` with the meter's signature of `measured`. No command carries signatures.
-    ///
-    /// - Returns: the refusal, if any.
-    private func send(_ row: Row, as measured: Row, of device: Device) throws -> String? {
-        let genesis = try GenesisDocument(parsing: Array(connection.get("/v1/genesis").body))
-        var signed = genesis.hash.bytes
-        measured.readRow().appendSignedPart(to: &signed)
-        let read = row.readRow(try KeyFile.load("\(folder)/meter.key").sign(.read, signed))
-        let address = "http://127.0.0.1:\(port)"
-        let milliseconds = UInt64(now.timeIntervalSince1970 * 1_000)
-        let signer = Signer(
-            client: NodeClient(
-                publicURL: address, memberURL: address, clock: WallClock { milliseconds }),
-            account: AccountID(UInt64(device.owner.dropFirst()) ?? 0),
-            keys: [try KeyFile.load("\(folder)/\(device.owner).key")], path: folder)
-        let refusal = Promise<String?>()
-        Task {
-            do {
-                _ = try await signer.submit(.submitReads(ProtoSubmitReads()), reads: [read])
-                refusal.resolve(.success(nil))
-            } catch let failure as ClientFailure where failure.isRefusal {
-                refusal.resolve(.success("\(failure)"))
-            } catch {
-                refusal.resolve(.failure(error))
-            }
-        }
-        let reason = try refusal.wait()
-        report.transcript.append("# A program sends \(row), signed as \(measured): \(reason ?? "")")
-        return reason
-    }
-}
-
-extension Row {
-    fileprivate func readRow(_ signature: Signature? = nil) -> ReadRow {
-        ReadRow(
-            device: DeviceID(UInt64(device.dropFirst()) ?? 0),
-            start: Timestamp(UInt64(window.lowerBound.timeIntervalSince1970)),
-            end: Timestamp(UInt64(window.upperBound.timeIntervalSince1970)),
-            energy: WattHours(UInt64(wattHours)), kind: .delta, meterSignature: signature)
     }
 }
