@@ -50,16 +50,7 @@ extension NodeClient {
     package func requireUsable(
         _ ranges: [DRECRange], refusing verdicts: Set<Standing.Verdict> = [.frozen, .doubted]
     ) async throws {
-        var parts: [Standing.Part] = []
-        try await forEachHolding(of: ranges) { holding, wanted in
-            for part in holding.parts.faults {
-                parts += wanted.intersecting([part.range]).map {
-                    Standing.Part(
-                        range: $0, verdict: part.verdict, use: part.use, notes: part.notes)
-                }
-            }
-        }
-        let blocked = parts.filter { verdicts.contains($0.verdict) }
+        let blocked = try await faults(in: ranges).filter { verdicts.contains($0.verdict) }
         guard let first = blocked.first(where: { $0.verdict == blocked.worst }) else { return }
         let more = blocked.kilowattHours - first.range.count
         let (range, count) = ("\(first.range)", first.range.count)
@@ -85,6 +76,20 @@ extension NodeClient {
     package func requireUsable(offer entry: UInt64) async throws {
         let offer = try await find(.offer(LogIndex(entry)))
         try await requireUsable(offer?.parts.map(\.range) ?? [])
+    }
+
+    /// The parts of some ranges that are frozen, doubted or withdrawn.
+    package func faults(in ranges: [DRECRange]) async throws -> [Standing.Part] {
+        var parts: [Standing.Part] = []
+        try await forEachHolding(of: ranges) { holding, wanted in
+            for part in holding.parts.faults {
+                parts += wanted.intersecting([part.range]).map {
+                    Standing.Part(
+                        range: $0, verdict: part.verdict, use: part.use, notes: part.notes)
+                }
+            }
+        }
+        return parts
     }
 
     /// The issued parts of some ranges, ascending and divided where their lots end.

@@ -79,7 +79,11 @@ extension Business {
                 Phrase("You opened this recall, so another reviewer must confirm it."))
         }
         let computed: [DRECRange] = try await client.get(.recallPlan(recall.readings)).ranges
-        if let wrong = open.flatMap(\.ranges).merged.subtracting(computed).first {
+        let others: [DRECRange] = open.flatMap(\.ranges).merged.subtracting(computed)
+        // Two recalls can share a pooled D-REC. The ledger skips it once the other has frozen it.
+        let frozen: [DRECRange] = try await client.faults(in: others).filter(\.isRecalled).map(
+            \.range)
+        if let wrong = others.subtracting(frozen.merged).first {
             throw ClientFailure.refused(
                 Phrase(
                     """

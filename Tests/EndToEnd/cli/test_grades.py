@@ -225,6 +225,14 @@ class GradeTests(ClaimNetwork):
         self.assertEqual(found, [(1, "confirmed"), (256, "confirmed")])
         self.assertEqual(self.available(self.owner), 257)
 
+    def test_two_recalls_that_share_a_certificate_are_both_confirmed(self):
+        plants = [self.plant(name) for name in ("east", "west")]
+        self.submit_days("east", 1, [2500])
+        self.submit_days("west", 1, [2500])
+        for recall in list(map(self.open_recall, plants)):
+            self.drec("recall", "confirm", recall, "--yes", *self.operator)
+        self.assertEqual((self.issued(), self.available(self.owner)), ({"declared": 5000}, 0))
+
     def test_only_stated_details_are_recorded_and_a_later_file_can_add_others(self):
         columns, row = "name,country,lat,lon,Size (kW),commissioned", "bare,KEN,-1.1,36.5,20,2021-01-05"
         file = self.write("bare.csv", f"{columns}\n{row}\n")
