@@ -32,11 +32,13 @@ extension World {
 
     /// The D-RECs with any energy of a plant whose readings or owner are under suspicion.
     func suspectEnergy(in state: Observation) -> [Span] {
-        let suspects = devices.filter {
-            suspendedDevices.contains($0.id) || impostors.contains($0.owner)
+        func energy(of suspects: [Device]) -> [Span] {
+            state.places(of: suspects.map(\.id)).map(\.touched).merged
         }
-        return state.places(of: suspects.map(\.id)).map(\.touched).merged
+        // A recall settles a plant's false readings, but not who its owner is.
+        let ofPlants = energy(of: devices.filter { suspendedDevices.contains($0.id) })
             .subtracting(state.noted("madeGood"))
+        return (ofPlants + energy(of: devices.filter { impostors.contains($0.owner) })).merged
     }
 
     /// Suspect energy is never called sound. It stays with its holder, who can only take it off the
