@@ -207,6 +207,8 @@ let package = Package(
                 "Replica", "Store", "Registry", "Peering", "Gateway", lifecycle, logging, metrics,
             ], swiftSettings: house),
         .target(
+            name: "Screen", dependencies: ["Localization", "Primitives"], swiftSettings: house),
+        .target(
             name: "Intake",
             dependencies: [
                 "Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf,
@@ -382,7 +384,7 @@ let package = Package(
         .target(
             name: "Commands",
             dependencies: [
-                "Archive",
+                "Archive", "Screen",
                 "Connectors", "Outbound",
                 "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
                 "Replica",
@@ -450,6 +452,10 @@ let package = Package(
             dependencies: [
                 "Ledger", "Merkle", "Primitives", "Wire", "SampleNetworks", "Mutations", protobuf,
             ], exclude: ["reservation_model.py"], swiftSettings: house),
+        .testTarget(
+            name: "ScreenTests",
+            dependencies: ["Screen", "Intake", "Localization", "Primitives", "Wire", "Mutations"],
+            swiftSettings: house),
         .testTarget(
             name: "IntakeTests",
             dependencies: ["Localization", "Intake", "Primitives", "Wire", "Mutations"],

@@ -97,7 +97,7 @@ struct DRECCommand: AsyncParsableCommand {
                 name: "Audit",
                 subcommands: [
                     ShowCommand.self, ProvenanceCommand.self, VerifyCommand.self,
-                    DoublesCommand.self,
+                    ScreenCommand.self, DoublesCommand.self,
                     ExportCommand.self, TransactionCommand.self, BlockCommand.self,
                 ]),
             CommandGroup(

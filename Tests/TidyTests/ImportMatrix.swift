@@ -78,6 +78,7 @@ struct ImportMatrix {
                     "Connectors", level: 4, own: ["Primitives", "Intake", "Outbound"],
                     others: ["NIO", "NIOSSL", "NIOHTTPCompression", "AsyncHTTPClient"]),
                 Row("Inboxes", level: 4, own: ["Primitives", "Intake"]),
+                Row("Screen", level: 3, own: ["Localization", "Primitives"]),
                 Row("Gzip", level: 1, own: ["CMinizip"]),
                 Row("Parquet", level: 2, own: ["Gzip"]),
                 Row(
@@ -153,7 +154,7 @@ struct ImportMatrix {
                         "Localization", "Catalogue", "Client", "Node", "API", "Markup", "Pages",
                         "Workflows", "Archive", "Custody", "Recording", "Routines", "Endpoints",
                         "Webhooks", "Claims", "Connectors",
-                        "Outbound",
+                        "Outbound", "Screen",
                         "CStorage",
                     ]),
                     others: nil),

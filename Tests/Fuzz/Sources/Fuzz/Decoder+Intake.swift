@@ -66,6 +66,21 @@ extension Decoder {
         [Array(deviceFile.utf8)]
     }
 
+    static let irradiance = Decoder(name: "irradiance") { bytes in
+        guard let table = try? TableFile(bytes: bytes) else { return }
+        _ = try? OwnersFile(table)
+        let days = (try? IrradianceFile(table))?.days ?? [:]
+        precondition(days.values.allSatisfy { $0.values.allSatisfy((0...14).contains) })
+    } corpus: {
+        [
+            "latitude,longitude,date,wh_per_m2\n-1.29,36.8,2024-03-01,5000\n",
+            "device,owner\nA,B\n",
+            "Latitude 1 Longitude 2\nALLSKY_SFC_SW_DWN (MJ/\n"
+                + "YEAR,DOY,ALLSKY_SFC_SW_DWN\n2024,6,9\n",
+            "Latitude:\t1\nLongitude:\t2\ntime,G(i)\n20240301:1130,500\n",
+        ].map { Array($0.utf8) }
+    }
+
     static let payments = Decoder(name: "payments") { bytes in
         guard let table = try? TableFile(bytes: bytes), let file = try? PaymentFile(table, options)
         else { return }

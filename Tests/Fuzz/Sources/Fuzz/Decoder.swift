@@ -14,7 +14,10 @@ struct Decoder: Sendable {
             transaction, rules, block, finalization, submission, genesis, joining, profile, json,
             identifier, cursor, signature, document, claim, connector, vendorResponse, lines, gzip,
             prospect, counters, parquet,
-        ] + [records, reads, devices, payments, consumption, factors, table, value, proof, note]
+        ] + [
+            records, reads, devices, payments, consumption, factors, table, value, proof, note,
+            irradiance,
+        ]
 
     private static let json = Decoder(name: "json") { bytes in
         guard let value = try? CanonicalJSON(parsing: bytes, limit: 1_000_000) else { return }

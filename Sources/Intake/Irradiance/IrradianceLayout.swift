@@ -1,0 +1,178 @@
+import Foundation
+import Localization
+import Primitives
+
+/// Reads an irradiance file line by line. Exports state their place and unit above the header.
+struct IrradianceLayout {
+    private enum Source {
+        case table, power, pvgis
+    }
+
+    private static let powerColumn: String = "ALLSKY_SFC_SW_DWN"
+    private static let tableColumns: [String] = ["latitude", "longitude", "date", "wh_per_m2"]
+
+    private let dates: DateOrder?
+    private var source: Source?
+    private var columns: [String: Int] = [:]
+    private var latitude: String?
+    private var longitude: String?
+    /// Of NASA POWER, whose unit and clock depend on the options of the download.
+    private var wattHoursPerUnit: Double?
+    private var isUTC: Bool = false
+
+    init(dates: DateOrder?) { self.dates = dates }
+
+    /// Nil for a line of text, and for a missing value.
+    mutating func value(in record: TableRecord) throws(RowProblem) -> IrradianceFile.Value? {
+        // The lines above an export's header can make its separator look like another.
+        let line: String = record.fields.joined(separator: ",")
+        let cells: [String] = (source == .table ? record.fields : line.components(separatedBy: ","))
+            .map(\.trimmed)
+        guard let source else {
+            readHead(line, cells)
+            return nil
+        }
+        do throws(ValueProblem) {
+            return switch source {
+            case .table: try tableValue(cells)
+            case .power: try powerValue(cells)
+            case .pvgis: try pvgisValue(cells)
+            }
+        } catch {
+            throw RowProblem(line: record.line, message: error.message)
+        }
+    }
+
+    private mutating func readHead(_ line: String, _ cells: [String]) {
+        let text: String = line.lowercased()
+        if let match = text.firstMatch(of: /latitude[^\d-]*(-?[\d.]+)/) {
+            latitude = String(match.1)
+        }
+        if let match = text.firstMatch(of: /longitude[^\d-]*(-?[\d.]+)/) {
+            longitude = String(match.1)
+        }
+        if text.hasPrefix("dates") { isUTC = text.contains("in utc") }
+        if line.hasPrefix(Self.powerColumn) {
+            let units: [(name: String, wattHours: Double)] = [
+                ("(mj/", 1_000 / 3.6), ("(kw-hr/", 1_000), ("(wh/", 1),
+            ]
+            wattHoursPerUnit = units.first { text.contains($0.name) }?.wattHours
+        }
+        columns = Dictionary(zip(cells.map(\.nameKey), cells.indices)) { first, _ in first }
+        if Self.tableColumns.allSatisfy(has) {
+            source = .table
+        } else if has("YEAR"), has(Self.powerColumn), wattHoursPerUnit != nil {
+            source = .power
+        } else if has("time"), has("G(i)") || has("Gb(i)") {
+            source = .pvgis
+        }
+    }
+
+    private func has(_ column: String) -> Bool { columns[column.nameKey] != nil }
+
+    private func cell(_ column: String, _ cells: [String]) -> String? {
+        columns[column.nameKey].map { $0 < cells.count ? cells[$0] : "" }
+    }
+
+    // MARK: Rows
+
+    private func tableValue(_ cells: [String]) throws(ValueProblem) -> IrradianceFile.Value? {
+        guard let energy = cell("wh_per_m2", cells), !energy.isEmpty else { return nil }
+        let date: WrittenTime = try WrittenTime(cell("date", cells) ?? "", order: dates)
+        let wattHours: Double = try Self.typed(energy, within: 0...1e9)
+        let place: IrradianceFile.Place = try Self.place(
+            cell("latitude", cells), cell("longitude", cells))
+        return IrradianceFile.Value(
+            place: place, day: date.dayNumber, hours: 24, wattHours: wattHours)
+    }
+
+    private func powerValue(_ cells: [String]) throws(ValueProblem) -> IrradianceFile.Value? {
+        let energy: Double = try Self.exported(cell(Self.powerColumn, cells))
+        // -999 marks a missing value.
+        guard energy >= 0, let wattHoursPerUnit else { return nil }
+        let place: IrradianceFile.Place = try Self.exportedPlace(
+            cell("LAT", cells) ?? latitude, cell("LON", cells) ?? longitude)
+        var day: Int = try Self.day(
+            cell("YEAR", cells), cell("MO", cells) ?? "1", cell("DY", cells) ?? "1")
+        if !has("DY") { day += Int(try Self.exported(cell("DOY", cells), within: 1...366)) - 1 }
+        guard let hour = cell("HR", cells) else {
+            return IrradianceFile.Value(
+                place: place, day: day, hours: 24, wattHours: energy * wattHoursPerUnit)
+        }
+        if isUTC {
+            day += Self.daysAhead(atHour: try Self.exported(hour, within: 0...23), of: place)
+        }
+        return IrradianceFile.Value(
+            place: place, day: day, hours: 1, wattHours: energy * wattHoursPerUnit)
+    }
+
+    /// Times are UTC, such as `20200101:0011`, and values are W/m². A legend follows the rows.
+    private func pvgisValue(_ cells: [String]) throws(ValueProblem) -> IrradianceFile.Value? {
+        guard let time = cell("time", cells)?.wholeMatch(of: /(\d{4})(\d\d)(\d\d):(\d\d)\d\d/)
+        else { return nil }
+        var watts: Double = 0
+        for column in has("G(i)") ? ["G(i)"] : ["Gb(i)", "Gd(i)", "Gr(i)"] {
+            watts += max(try Self.exported(cell(column, cells)), 0)
+        }
+        let place: IrradianceFile.Place = try Self.exportedPlace(latitude, longitude)
+        let day: Int =
+            try Self.day(String(time.1), String(time.2), String(time.3))
+            + Self.daysAhead(atHour: Self.exported(String(time.4), within: 0...23), of: place)
+        return IrradianceFile.Value(place: place, day: day, hours: 1, wattHours: watts)
+    }
+
+    // MARK: Values
+
+    private static func daysAhead(atHour hour: Double, of place: IrradianceFile.Place) -> Int {
+        Int(((hour + 0.5 + place.longitude / 15) / 24).rounded(.down))
+    }
+
+    private static func day(_ year: String?, _ month: String, _ day: String) throws(ValueProblem)
+        -> Int
+    {
+        func padded(_ text: String) -> String { text.count == 1 ? "0" + text : text }
+        return try WrittenTime("\(year ?? "")-\(padded(month))-\(padded(day))").dayNumber
+    }
+
+    private static func place(_ latitude: String?, _ longitude: String?) throws(ValueProblem)
+        -> IrradianceFile.Place
+    {
+        // Degrees have no thousands, so any comma is a decimal one.
+        try exportedPlace(latitude?.replacing(",", with: "."), longitude?.replacing(",", with: "."))
+    }
+
+    private static func exportedPlace(_ latitude: String?, _ longitude: String?)
+        throws(ValueProblem) -> IrradianceFile.Place
+    {
+        guard latitude != nil, longitude != nil else {
+            throw ValueProblem(
+                Phrase("The file does not state its place. Keep the lines above its header."))
+        }
+        return IrradianceFile.Place(
+            latitude: try exported(latitude, within: -90...90),
+            longitude: try exported(longitude, within: -180...180))
+    }
+
+    /// A number that a person or a spreadsheet may have written.
+    private static func typed(_ text: String, within range: ClosedRange<Double>)
+        throws(ValueProblem) -> Double
+    {
+        guard let thousandths = try DecimalText(text).rounded(places: 3),
+            range.contains(Double(thousandths) / 1_000)
+        else { throw ValueProblem(TypedValue.Problem.notANumber.phrase(text)) }
+        return Double(thousandths) / 1_000
+    }
+
+    /// A number with a decimal point.
+    private static func exported(_ text: String?, within range: ClosedRange<Double> = -1e9...1e9)
+        throws(ValueProblem) -> Double
+    {
+        guard let number = Double(text ?? ""), number.isFinite else {
+            throw ValueProblem(TypedValue.Problem.notANumber.phrase(text ?? ""))
+        }
+        guard range.contains(number) else {
+            throw ValueProblem(Phrase("“{text}” is out of range", ["text": (text ?? "").cell]))
+        }
+        return number
+    }
+}

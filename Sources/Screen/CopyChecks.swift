@@ -1,0 +1,117 @@
+/// The detectors of copied readings: Twin and Echo.
+struct CopyChecks {
+    /// A device's quarter, by the quarter's first day.
+    private struct Key: Hashable {
+        let device: Int
+        let firstDay: Int
+    }
+
+    /// Weather repeats neither after two days nor this far away.
+    private static let echoDays: Int = 2
+    private static let echoKilometres: Double = 300
+
+    private let devices: [ScreenedDevice]
+    private let firstDay: Int
+    /// The days of each day's quarter, from `firstDay` on.
+    private let quarters: [Range<Int>]
+    private var twins: [Key: Finding] = [:]
+    private var echoes: [Key: Finding] = [:]
+
+    /// - Parameter quarters: consecutive, and covering all readings.
+    init(_ devices: [ScreenedDevice], _ quarters: [Quarter]) {
+        self.devices = devices
+        firstDay = quarters.first?.days.lowerBound ?? 0
+        self.quarters = quarters.map(\.days).flatMap { repeatElement($0, count: $0.count) }
+        let series: [DailySeries] = devices.map(\.daily)
+        PatternIndex.sizes.forEachPair(in: series) { checkTwin($0, $1) }
+        PatternIndex.directions.forEachPair(in: series) { copy, source in
+            checkEcho(
+                Int(copy.device), of: Int(source.device), lag: Int(copy.day - source.day),
+                over: self.quarters[Int(copy.day) - firstDay])
+        }
+        checkOwnEarlierYears()
+    }
+
+    /// - Parameter isPlaced: whether the devices near it say something about its position.
+    func check(_ result: inout QuarterResult, isPlaced: Bool) {
+        let key: Key = Key(device: result.device, firstDay: result.quarter.days.lowerBound)
+        if let twin = twins[key] { result.findings.append(twin) }
+        guard let echo = echoes[key], let source = echo.source else { return }
+        if echo.lagDays >= Self.echoDays {
+            result.findings.append(echo)
+        } else if !result.followsWeather {
+            // Of two distant devices with the same weather, one may only have a mistyped position.
+            if isPlaced {
+                result.findings.append(echo)
+            } else {
+                result.question = .position(device: source)
+            }
+        }
+    }
+
+    /// Last year's readings are the nearest to hand, so their test does not depend on the index.
+    private mutating func checkOwnEarlierYears() {
+        for (index, device) in devices.enumerated() where device.daily.days.count > 365 {
+            for quarter in Quarter.all(touching: device.daily.days.dropFirst(364)) {
+                for lag in 364...366 { checkEcho(index, of: index, lag: lag, over: quarter.days) }
+            }
+        }
+    }
+
+    private mutating func checkTwin(_ copy: PatternIndex.Entry, _ source: PatternIndex.Entry) {
+        let days: Range<Int> = quarters[Int(copy.day) - firstDay]
+        let key: Key = Key(device: Int(copy.device), firstDay: days.lowerBound)
+        guard twins[key] == nil else { return }
+        let lag: Int = Int(copy.day - source.day)
+        let device: ScreenedDevice = devices[key.device]
+        let original: ScreenedDevice = devices[Int(source.device)]
+        guard device.daily.sharesChanges(with: original.daily, over: days, lag: lag) else { return }
+        let values: DayValues = device.daily[days]
+        let earlier: DayValues = original.daily[days.lowerBound - lag..<days.upperBound - lag]
+        guard values.isEnough, device.hasFineMeter(in: values), original.hasFineMeter(in: earlier),
+            let ratio = values.ratio(to: earlier)
+        else { return }
+        let factor: Double = ratio * device.facts.kilowatts / original.facts.kilowatts
+        twins[key] = Finding(
+            detector: .twin, value: factor, source: Int(source.device), lagDays: lag)
+    }
+
+    private mutating func checkEcho(_ copy: Int, of source: Int, lag: Int, over days: Range<Int>) {
+        let isPossibleWeather: Bool =
+            lag < Self.echoDays
+            && devices[copy].facts.position.kilometres(to: devices[source].facts.position)
+                <= Self.echoKilometres
+        guard !isPossibleWeather else { return }
+        let key: Key = Key(device: copy, firstDay: days.lowerBound)
+        let known: Finding? = echoes[key]
+        guard known?.source != source || known?.lagDays != lag else { return }
+        let series: DailySeries = devices[copy].daily
+        guard
+            let correlation = series.correlation(with: devices[source].daily, over: days, lag: lag),
+            correlation >= 0.8, correlation > known?.value ?? 0, series[days].isEnough
+        else { return }
+        // A load with a weekly rhythm repeats itself, and resembles every other such load.
+        guard series.correlation(with: series, over: days, lag: 7).map({ $0 < 0.5 }) != false else {
+            return
+        }
+        echoes[key] = Finding(detector: .echo, value: correlation, source: source, lagDays: lag)
+    }
+}
+
+extension DailySeries {
+    /// Whether their ratio changes by at most 0.05 % on half of the days.
+    fileprivate func sharesChanges(with other: DailySeries, over days: Range<Int>, lag: Int) -> Bool
+    {
+        var compared: Int = 0
+        var equal: Int = 0
+        var before: Double = .nan
+        for day in days {
+            let ratio: Double = self[day] / other[day - lag]
+            let change: Double = abs(ratio / before - 1)
+            before = ratio
+            if !change.isNaN { compared += 1 }
+            if change <= 0.0005 { equal += 1 }
+        }
+        return compared >= DayValues.minimumChanges && 2 * equal >= compared
+    }
+}

@@ -1,0 +1,90 @@
+/// A device with its energy by solar day, as the detectors need it.
+package struct ScreenedDevice: Sendable {
+    /// What the owner has stated.
+    package struct Facts: Sendable {
+        package var position: Position
+        /// The panels' peak power if it is stated, and otherwise the nameplate. Above 0.
+        package var kilowatts: Double
+        /// False also if that is not stated. Such a device may follow its load, not the weather.
+        package var isOnGrid: Bool
+        /// Any number that the devices of one owner share.
+        package var owner: Int
+
+        package init(position: Position, kilowatts: Double, isOnGrid: Bool, owner: Int) {
+            self.position = position
+            self.kilowatts = kilowatts
+            self.isOnGrid = isOnGrid
+            self.owner = owner
+        }
+    }
+
+    package let facts: Facts
+    /// The kWh per kW of the days that count.
+    package let daily: DailySeries
+    /// The same with longer readings spread evenly over their days.
+    let spread: DailySeries
+    /// The largest of 1, 10, 100 and 1,000 Wh that divides all readings.
+    let stepWattHours: Double
+    let hours: [Quarter: HourProfile]
+
+    /// Rounding makes a coarse meter's days look like copies, or like a straight line.
+    func hasFineMeter(in values: DayValues) -> Bool {
+        values.known.median * facts.kilowatts * 1_000 >= 50 * stepWattHours
+    }
+}
+
+/// Collects a device's readings, in any order, without keeping them.
+package struct DeviceReadings: Sendable {
+    /// A day may have 23 or 25 hours. More than that means that readings overlap.
+    private static let hoursOfWholeDay: ClosedRange<Double> = 22.999...25.001
+    /// Below this a device was out of order or switched off.
+    private static let minimumYield: Double = 0.1
+    /// The ledger takes no longer reading.
+    private static let longestHours: Double = 366 * 24
+
+    private let facts: ScreenedDevice.Facts
+    private var wattHours: DailySeries = DailySeries()
+    private var coveredHours: DailySeries = DailySeries()
+    private var longReadings: [(days: Range<Int>, wattHoursPerDay: Double)] = []
+    private var stepWattHours: UInt64 = 1_000
+    private var hours: [Quarter: HourProfile] = [:]
+
+    package init(_ facts: ScreenedDevice.Facts) { self.facts = facts }
+
+    /// - Parameter seconds: since 1970.
+    package mutating func add(wattHours energy: UInt64, in seconds: Range<UInt64>) {
+        let length: Double = Double(seconds.upperBound - seconds.lowerBound) / 3_600
+        let start: Double = facts.position.solarTime(atSecond: Double(seconds.lowerBound))
+        let end: Double = start + length / 24
+        guard start >= 0, length > 0, length <= Self.longestHours else { return }
+        while !energy.isMultiple(of: stepWattHours) { stepWattHours /= 10 }
+        guard length <= Self.hoursOfWholeDay.upperBound else {
+            let days: Range<Int> = Int(start.rounded())..<Int(end.rounded())
+            return longReadings.append((days, Double(energy) * 24 / length))
+        }
+        let day: Int = Int((start + end) / 2)
+        wattHours.add(Double(energy), on: day)
+        coveredHours.add(length, on: day)
+        guard length <= 1, energy > 0 else { return }
+        hours[Quarter(day: day), default: HourProfile()].add(Double(energy), in: start..<end, facts)
+    }
+
+    /// Hands the readings over, and is empty afterwards.
+    package mutating func finish() -> ScreenedDevice {
+        let watts: Double = facts.kilowatts * 1_000
+        let covered: DailySeries = coveredHours
+        wattHours.transform { day, energy in
+            let counts: Bool =
+                Self.hoursOfWholeDay.contains(covered[day]) && energy / watts >= Self.minimumYield
+            return counts ? energy / watts : .nan
+        }
+        var spread: DailySeries = wattHours
+        for (days, energy) in longReadings where energy / watts >= Self.minimumYield {
+            for day in days where spread[day].isNaN { spread.add(energy / watts, on: day) }
+        }
+        defer { self = DeviceReadings(facts) }
+        return ScreenedDevice(
+            facts: facts, daily: wattHours, spread: spread, stepWattHours: Double(stepWattHours),
+            hours: hours)
+    }
+}
