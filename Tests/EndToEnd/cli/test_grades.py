@@ -145,7 +145,8 @@ class GradeTests(ClaimNetwork):
         first, second, third = map(self.papers, plants)
         self.drec("review", "queue", *self.auditor, says="papers: 1 device, 250 kW, 1100 kWh wait")
         terms = ["--from", "2026-06-01", *self.auditor]
-        self.drec("review", "approve", f"{first},{second},999999,{third}", *terms, code=REFUSED, says="no such document")
+        self.drec("review", "approve", f"{first},{second},999999,{third}", *terms, code=REFUSED,
+                  says="no such document")
         queue = map(json.loads, self.network.run("review", "queue", "--json", *self.auditor).stdout.splitlines())
         self.assertEqual([(one["kind"], str(one["number"])) for one in queue if one["owner"] == self.owner[3]],
                          [("papers", third)])

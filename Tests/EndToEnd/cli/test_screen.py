@@ -44,7 +44,8 @@ class ScreenTests(RunningNetwork):
             f"{name};{day}T00:00+03:00;{5_000_000 + sum(days[:index])}\r\n"
             for name, days in energies().items() for index, day in reversed(list(enumerate(DAYS)))))
         self.assertEqual(
-            self.findings("--devices", devices, "--readings", counters, "--kind", "aggregate", "--unit", "Wh"), expected)
+            self.findings("--devices", devices, "--readings", counters, "--kind", "aggregate", "--unit", "Wh"),
+            expected)
 
         _, owner = self.register("developer")
         registered = self.rows("device", "import", devices, *owner)["registered"]
