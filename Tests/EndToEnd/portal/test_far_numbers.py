@@ -4,6 +4,7 @@ Fields and parameters come from the pages, the OpenAPI documents, genuine docume
 tried without a change here. Samples only help a request to get past its other checks.
 """
 
+import datetime
 import json
 import re
 import time
@@ -228,7 +229,8 @@ class FarNumberTests(FarNetwork):
     def test_numbers_inside_documents(self):
         sale, request = self.escrowed(), self.requested()
         self.perform("developer", "sale-counter", sale=request, price="25")
-        self.perform("developer", "sale-receipt", sale=sale, amount="0.02", day=str(TODAY))
+        # The run may have passed midnight since TODAY was set, and no money arrives before its invoice.
+        self.perform("developer", "sale-receipt", sale=sale, amount="0.02", day=str(datetime.date.today()))
         self.perform("developer", "sale-receipt", sale=sale)
         self.perform("developer", "sale-refund", sale=sale, amount="0.01")
         self.perform("developer", "sale-credit", sale=sale, invoiceNumber="Discount", amount="0.01")
