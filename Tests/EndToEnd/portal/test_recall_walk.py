@@ -61,3 +61,32 @@ class RecallWalkTests(PortalWalk):
             self.decide(page, "Replace the certificates", "This cannot be undone", "Yes, replace them")
             [recall] = self.json("recall", "list", "--producer", producer)["items"]
             self.assertEqual((recall["owedKilowattHours"], recall["replacedKilowattHours"]), (0, 60))
+
+    def test_a_mixed_decision_says_what_it_issues_and_declines(self):
+        self.drec("parameters", "set", "--production", "--approvals-from", "1", "--account-allowance-wh", "1",
+                  *self.initiative)
+        self.addCleanup(self.drec, "parameters", "set", "--account-allowance-wh", "1000000", *self.initiative)
+        reviewer, auditor = self.register("auditor")
+        for mark, page in self.small_and_large():
+            _, owner = self.register("developer")
+            roof, shed = (self.device(owner, name) for name in ("ROOF", "SHED"))
+            days = self.write("days.csv", "".join(["device,start,end,wh\n", *reads("ROOF", range(4), 40_000)]))
+            self.drec("reads", "submit", days, *owner)
+            self.drec("document", "send", "--to", reviewer, "--subject", "Both", "--note", "Invoice",
+                      "--devices", f"{roof},{shed}", *owner)
+
+            self.enter(page, f"vera{mark}", auditor)
+            self.menu(page, "Reviews")
+            page.click("main a:has-text('Approve 2 devices')")
+            page.check(f"input[type=checkbox][value={roof}]")
+            self.fill(page.locator("#decision"), note="Seen on site", **{"from": "2023-07-04"})
+            self.decide(page, "Approve the ticked", "120 kWh precede the first day", "Yes, approve")
+            self.assertIn("40 kWh that waited are issued", page.inner_text("main"))
+            self.menu(page, "Reviews")
+            page.click("main a:has-text('Approve 1 device')")
+            self.fill(page.locator("#decision"), note="There is no shed")
+            self.decide(page, "Decline what", f"You decline {shed}.", "Yes, decline")
+            self.assertIn("Declined", page.inner_text(f"li:has(input[value={shed}])"))
+            self.look(page)
+            self.menu(page, "Reviews")
+            self.assertNotIn("Approve 1 device", page.inner_text("main"))
