@@ -182,7 +182,7 @@ let package = Package(
         // Describes each action, event, record and list once, for all that show or take them.
         .target(
             name: "Catalogue",
-            dependencies: ["Localization", "Primitives", "Wire", "Ledger", protobuf],
+            dependencies: ["Localization", "Primitives", "Wire", "Merkle", "Ledger", protobuf],
             swiftSettings: house),
         .target(
             name: "Store",
@@ -292,7 +292,7 @@ let package = Package(
             name: "Workflows",
             dependencies: [
                 "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client", "Claims",
-                "Intake", "Verifier", protobuf,
+                "Intake", "Screen", "Verifier", protobuf,
             ], swiftSettings: house),
         // The portal's database, logins, keys and scheduler.
         .target(
@@ -314,7 +314,7 @@ let package = Package(
             name: "Routines",
             dependencies: [
                 "Catalogue", "Claims", "Client", "Custody", "Intake", "Ledger", "Localization",
-                "Primitives", "Recording", "Wire", "Workflows", grdb, logging, lifecycle,
+                "Primitives", "Recording", "Screen", "Wire", "Workflows", grdb, logging, lifecycle,
                 subprocess, system,
             ], swiftSettings: house),
         // Parses the requests that pages and endpoints share.
@@ -454,7 +454,9 @@ let package = Package(
             ], exclude: ["reservation_model.py"], swiftSettings: house),
         .testTarget(
             name: "ScreenTests",
-            dependencies: ["Screen", "Intake", "Localization", "Primitives", "Wire", "Mutations"],
+            dependencies: [
+                "Screen", "Catalogue", "Intake", "Localization", "Primitives", "Wire", "Mutations",
+            ],
             swiftSettings: house),
         .testTarget(
             name: "IntakeTests",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the approval and the recall of a fleet of lanterns, and what approvals cost its daily file.
+"""Measures the approval, inspection and recall of a fleet of lanterns, and what approvals cost its daily file.
 
     Network/bench_approvals.py --drec .build/release/drec [--against OTHER/drec]
 
@@ -128,6 +128,9 @@ def measure(fleets: dict[str, Fleet], days: list[datetime.date]) -> None:
     with timed(f"approval that issues {len(days)} waiting days"):
         if "still wait" in fleet.approve(days[0]):
             raise SystemExit("The approval left energy waiting.")
+    with timed("drawing an inspection of their energy"):
+        period = ["--from", str(days[0]), "--until", str(datetime.date.today())]
+        fleet.run("inspection", "draw", *period, by="auditor")
     with timed("opening the recall of all devices"):
         recalls = fleet.for_each_part("recall", "open", "--note", "Invented", by="auditor")
     with timed("confirming it"):

@@ -13,10 +13,12 @@ package struct ArchiveCheck {
     package let manifest: Manifest
     /// The time of the last entry in the tables.
     package private(set) var time: Timestamp?
+    package private(set) var inspections: [CheckedInspection] = []
     private let folder: ArchiveFolder
     private let demands: ProofCheck.Demands
     private var knowsRecalls: Bool = true
     private var frontier: LogFrontier = LogFrontier()
+    private var replay: InspectionReplay = InspectionReplay()
 
     /// - Parameter progress: gets the numbers of checked entries and of all.
     /// - Throws: ``ArchiveFault`` for the first difference.
@@ -41,6 +43,7 @@ package struct ArchiveCheck {
         guard files == manifest.files, root.hex == manifest.logRoot else {
             throw ArchiveFault("\(folder.path(Manifest.name)) does not describe these files")
         }
+        inspections = try replay.results(folder, manifest)
     }
 
     private func checkpoint(genesis: [UInt8]) throws -> CheckpointNote {
@@ -93,6 +96,7 @@ package struct ArchiveCheck {
         for index in 0..<manifest.logSize {
             let entry: ArchiveEntry = try nextEntry()
             time = Timestamp(entry.receipt.time)
+            replay.add(entry)
             if !knowsRecalls, case .recall = entry.body.action {
                 throw ArchiveFault("\(folder.path("views.sql")) hides recalls: export again")
             }

@@ -65,6 +65,7 @@ extension AnyAction {
         case .replaceTakeoverKey(let action): OversightActions.replaceTakeoverKey.of(action)
         case .openSale(let action): SaleActions.open.of(action)
         case .settleSale(let action): SaleActions.settle.of(action)
+        case .inspect(let action): InspectionActions.inspect.of(action)
         case .recall(let action): RecallActions.recall.of(action)
         }
     }

@@ -35,6 +35,7 @@ package enum EventName: String, CaseIterable, Sendable {
     case suspensionChanged
     case recoveryChanged
     case recallChanged
+    case inspectionChanged
 
     /// The fields of what happened.
     package var type: RecordType {
@@ -80,6 +81,7 @@ extension ProtoEvent.OneOf_Event {
         case .documentReviewed(let event): OversightActions.reviewed.of(event)
         case .suspensionChanged(let event): OversightActions.suspensionChanged.of(event)
         case .recoveryChanged(let event): OversightActions.recoveryChanged.of(event)
+        case .inspectionChanged(let event): InspectionActions.changed.of(event)
         case .recallChanged(let event): RecallActions.changed.of(event)
         }
     }

@@ -85,7 +85,7 @@ struct DRECCommand: AsyncParsableCommand {
                 subcommands: [
                     TradeCommand.self, RedeemCommand.self, ClaimCommand.self, RetireCommand.self,
                     ReservationCommand.self, LotCommand.self, RedemptionCommand.self,
-                    RetirementCommand.self, RecallCommand.self,
+                    RetirementCommand.self, RecallCommand.self, InspectionCommand.self,
                 ]),
             CommandGroup(
                 name: "Attestation and sales",

@@ -1,4 +1,4 @@
-import Custody
+package import Custody
 import FormData
 import Foundation
 import HTTPTypes
@@ -12,8 +12,10 @@ package struct FleetRoutes: Sendable {
     private let jobs: JobService
     private let connections: ConnectionService
     private let summaries: ReadSummaries
+    private let scheduler: Scheduler
 
-    package init(jobs: JobService, connections: ConnectionService) {
+    package init(jobs: JobService, connections: ConnectionService, scheduler: Scheduler) {
+        self.scheduler = scheduler
         self.jobs = jobs
         self.connections = connections
         summaries = ReadSummaries(jobs.context.client)
@@ -127,6 +129,10 @@ package struct FleetRoutes: Sendable {
         router.post(.reviews) { try await reviewsPage($0).decideAll($0.values) }
         router.get(.review.route) { try await reviewsPage($0).page(of: $0.id, $0.form) }
         router.post(.review.route) { try await reviewsPage($0).decide($0.id, $0.values) }
+        router.get(.screen) { try await ScreenPage(visit: $0, scheduler: scheduler).page($0.form) }
+        router.post(.screen) {
+            try await ScreenPage(visit: $0, scheduler: scheduler).change($0.values)
+        }
         router.get(.attestations) { try await attestationsPage($0).list($0.values) }
         router.post(.attestations) { try await attestationsPage($0).issueAll() }
         router.get(.attestation.route) { try await attestationsPage($0).page(of: $0.id) }

@@ -100,6 +100,10 @@ package protocol LedgerGateway: Sendable {
         UInt64]
     /// The same for any D-RECs.
     func accounts(relyingOn ranges: [DRECRange]) async throws -> [AccountID: UInt64]
+    /// The sample of the energy that was issued before an entry; nil draws from all of it.
+    func sample(of plan: ProtoInspectionPlan, before entry: LogIndex?, seed: Digest) async throws
+        -> ProtoInspectionSample
+    func inspections(covering ranges: [DRECRange]) async throws -> InspectionCoverage
     /// Nil if there is no such recall.
     func scope(ofRecall entry: LogIndex) async throws -> RecallScope?
     /// The D-RECs that a recall of some readings has to name.

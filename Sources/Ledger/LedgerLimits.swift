@@ -21,6 +21,10 @@ package enum LedgerLimits {
     /// The same when an offer, an escrow or a request ends: recalls may have cut their lots.
     package static let lotsGivenBack: Int = 8 * lotsConsumedPerTransaction
     package static let devicesPerRecall: UInt64 = 10_000
+    /// If all are confirmed, so many draws give a bound of 0.3 %.
+    package static let inspectionDraws: Int = 1_000
+    /// From a draw to its latest deadline, and until it counts as abandoned.
+    package static let inspectionSeconds: UInt64 = 180 * 86_400
     /// Claims that one transaction replaces, and the longest line of a claim's predecessors.
     package static let restatements: Int = 20
     /// Earlier redemptions that one transaction binds to a claim.

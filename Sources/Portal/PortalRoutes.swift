@@ -22,7 +22,9 @@ package enum PortalRoutes {
         let router: PageRouter = PageRouter(
             port, gate: PageGate(pages: pages, entrance: accounts.entrance))
         accounts.add(to: router)
-        FleetRoutes(jobs: services.jobs, connections: services.connections).add(to: router)
+        FleetRoutes(
+            jobs: services.jobs, connections: services.connections, scheduler: services.scheduler
+        ).add(to: router)
         TradeRoutes(claims: services.claims).add(to: router)
         router.get(.overview) { try await OverviewPage(visit: $0).page($0.values) }
         router.get(.generationFile) { try await OverviewPage(visit: $0).generationFile($0.values) }

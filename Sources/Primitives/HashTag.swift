@@ -42,6 +42,10 @@ package struct HashTag: Sendable {
     package static let documentReading: HashTag = HashTag("drec/document-read/v1")
     /// A request to store a document.
     package static let documentUpload: HashTag = HashTag("drec/document-upload/v1")
+    /// An inspector's commitment to its secret and its plan.
+    package static let inspectionPlan: HashTag = HashTag("drec/inspection-plan/v1")
+    /// One draw of an inspection's sample.
+    package static let inspectionDraw: HashTag = HashTag("drec/inspection-draw/v1")
     /// A member's request to be in the founding document of a network, by each of its keys.
     package static let joinRequest = HashTag("drec/join/v1")
     /// A registry and one of its blocks of numbers.

@@ -181,6 +181,7 @@ package struct ChainReplica: Sendable {
         parameters: ProtoParameters, on tip: BlockTip, bucket: (Int) throws -> [UInt8]
     ) throws -> Draft {
         var execution = execution
+        try execution.recordSeedBlock(parent: tip.head.hash)
         try execution.end(
             parentTime: tip.head.time, losesQueue: deviations.contains(.secondQueuedChangeLost))
         var frontier = tip.head.frontier

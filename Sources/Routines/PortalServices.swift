@@ -52,6 +52,7 @@ package struct PortalServices: Service {
         scheduler.add(IssueReleased(context))
         scheduler.add(RunOrders(context))
         scheduler.add(claims)
+        scheduler.add(ScreenFleet(context: context, children: children))
         scheduler.add(erasures)
         scheduler.add(DeleteExpired(jobs: jobs))
         scheduler.add(DeliverProfiles(jobs: jobs))

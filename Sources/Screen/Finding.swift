@@ -48,6 +48,8 @@ package struct QuarterResult: Equatable, Sendable {
     /// In the order of the detectors.
     package internal(set) var findings: [Finding] = []
     package internal(set) var question: ScreenQuestion?
+    /// The other owners’ devices that it was compared with.
+    package internal(set) var neighbours: [Int] = []
     var followsWeather: Bool = false
 
     package var verdict: Verdict {

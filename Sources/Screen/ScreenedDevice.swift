@@ -27,6 +27,9 @@ package struct ScreenedDevice: Sendable {
     let stepWattHours: Double
     let hours: [Quarter: HourProfile]
 
+    /// Whether so many days of a quarter count that it can be compared with the weather.
+    package func hasEnoughDays(in quarter: Quarter) -> Bool { daily[quarter.days].isEnough }
+
     /// Rounding makes a coarse meter's days look like copies, or like a straight line.
     func hasFineMeter(in values: DayValues) -> Bool {
         values.known.median * facts.kilowatts * 1_000 >= 50 * stepWattHours

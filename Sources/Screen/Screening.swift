@@ -87,6 +87,7 @@ package struct Screening {
         let neighbours: [Int] = surroundings.onGrid.nearest(
             Self.neighbourCount, to: position, outside: device.facts.owner,
             kilometres: Self.neighbourKilometres)
+        result.neighbours = neighbours
         let point: Int? = surroundings.irradiance.nearest(
             1, to: position, outside: -1, kilometres: Self.irradianceKilometres
         ).first

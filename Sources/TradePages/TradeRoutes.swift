@@ -20,6 +20,7 @@ package struct TradeRoutes: Sendable {
         addMarket(to: router)
         addSales(to: router)
         addCases(to: router)
+        addInspections(to: router)
         addReports(to: router)
     }
 
@@ -113,6 +114,17 @@ package struct TradeRoutes: Sendable {
         let reports: ReportPage = ReportPage(pages: router.gate.pages)
         router.open(.get, .abuseReport) { query, _ in reports.page(FormState(values: query)) }
         router.open(.post, .abuseReport) { try await reports.receive($0, $1) }
+    }
+
+    private func addInspections(to router: PageRouter) {
+        router.get(.inspections) { try await InspectionsPage(visit: $0).list($0.form) }
+        router.postFiles(.inspections) { try await InspectionsPage(visit: $0).draw($1) }
+        router.get(.inspection.route) {
+            try await InspectionsPage(visit: $0).page($0.number, $0.form)
+        }
+        router.postFiles(.inspection.route) {
+            try await InspectionsPage(visit: $0).change($0.number, $1)
+        }
     }
 
     private func addReports(to router: PageRouter) {

@@ -81,7 +81,7 @@ extension ProtoTransactionBody {
             .handOverMeter, .submitReads, .trade, .redeem, .retire, nil:
             .first
         case .mint(let action): action.owner > 0 ? .ninth : .first
-        case .withdrawReads: .second
+        case .withdrawReads(let action): action.later.isEmpty ? .second : .ninth
         case .setRoutePolicy, .setProgramme, .setAttestor, .openProject, .assignDevices,
             .replaceMeter, .submitEvidence, .attest, .revokeAttestation, .issue,
             .requestCertificates, .anchorCertificates, .anchorRetirement, .offer, .withdrawOffer,
@@ -90,7 +90,7 @@ extension ProtoTransactionBody {
         case .reduceOffer: .fifth
         case .recall: .ninth
         case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
-            .recordClaim, .setRate:
+            .recordClaim, .setRate, .inspect:
             nil
         }
     }
@@ -124,7 +124,7 @@ extension ProtoTransactionBody {
         case .recall(let action):
             action.step == .open
                 ? .ownRole(.attesting) : action.step == .replace ? .role(.trading) : nil
-        case .setRate: nil
+        case .setRate, .inspect: nil
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,
@@ -171,7 +171,7 @@ extension ProtoReceipt {
             case .documentCommitted, .saleChanged, .documentReviewed, .suspensionChanged,
                 .recoveryChanged:
                 .seventh
-            case .recallChanged: .ninth
+            case .recallChanged, .inspectionChanged: .ninth
             case .reservationChanged, .evidenceReviewed: .third
             case .evidenceMoved, .energyFrozen, .sold, .unitsMoved, .devicesAssigned,
                 .routeChanged:

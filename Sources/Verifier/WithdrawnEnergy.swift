@@ -18,7 +18,7 @@ struct WithdrawnEnergy {
         let signed: [(entry: UInt64, rows: [UInt32], count: Int)] =
             switch entry.body.action {
             case .withdrawReads(let action):
-                [(action.entry, action.rows, Int(entry.body.readsCount))]
+                action.parts.map { ($0.entry, $0.rows, Int(entry.body.readsCount)) }
             case .submitReads(let action):
                 action.replaces.map { ($0.entry, $0.rows, $0.recorded.device.count) }
             default: []

@@ -498,6 +498,14 @@ package nonisolated struct ProtoEvent: Sendable {
     set {event = .recallChanged(newValue)}
   }
 
+  package var inspectionChanged: ProtoInspectionChanged {
+    get {
+      if case .inspectionChanged(let v)? = event {return v}
+      return ProtoInspectionChanged()
+    }
+    set {event = .inspectionChanged(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Event: Equatable, Sendable {
@@ -534,6 +542,7 @@ package nonisolated struct ProtoEvent: Sendable {
     case suspensionChanged(ProtoSuspensionChanged)
     case recoveryChanged(ProtoRecoveryChanged)
     case recallChanged(ProtoRecallChanged)
+    case inspectionChanged(ProtoInspectionChanged)
 
   }
 
@@ -1235,6 +1244,23 @@ package nonisolated struct ProtoRecoveryChanged: Sendable {
   package init() {}
 }
 
+package nonisolated struct ProtoInspectionChanged: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var inspection: UInt64 = 0
+
+  package var step: ProtoInspectionStep = .unspecified
+
+  /// in a reveal: the hash of the block after the draw's
+  package var nextBlock: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 package nonisolated struct ProtoRecallChanged: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1320,7 +1346,7 @@ nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Event"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0\u{3}document_committed\0\u{3}sale_changed\0\u{3}document_reviewed\0\u{3}suspension_changed\0\u{3}recovery_changed\0\u{3}recall_changed\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0\u{3}document_committed\0\u{3}sale_changed\0\u{3}document_reviewed\0\u{3}suspension_changed\0\u{3}recovery_changed\0\u{3}recall_changed\0\u{3}inspection_changed\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1744,6 +1770,19 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
           self.event = .recallChanged(v)
         }
       }()
+      case 39: try {
+        var v: ProtoInspectionChanged?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .inspectionChanged(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .inspectionChanged(v)
+        }
+      }()
       default: break
       }
     }
@@ -1882,6 +1921,10 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     case .recallChanged?: try {
       guard case .recallChanged(let v)? = self.event else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 38)
+    }()
+    case .inspectionChanged?: try {
+      guard case .inspectionChanged(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 39)
     }()
     case nil: break
     }
@@ -3473,6 +3516,46 @@ nonisolated extension ProtoRecoveryChanged: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.due != rhs.due {return false}
     if lhs.allowed != rhs.allowed {return false}
     if lhs.cancelled != rhs.cancelled {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoInspectionChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".InspectionChanged"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}inspection\0\u{1}step\0\u{3}next_block\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.inspection) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.step) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.nextBlock) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.inspection != 0 {
+      try visitor.visitSingularUInt64Field(value: self.inspection, fieldNumber: 1)
+    }
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 2)
+    }
+    if !self.nextBlock.isEmpty {
+      try visitor.visitSingularBytesField(value: self.nextBlock, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoInspectionChanged, rhs: ProtoInspectionChanged) -> Bool {
+    if lhs.inspection != rhs.inspection {return false}
+    if lhs.step != rhs.step {return false}
+    if lhs.nextBlock != rhs.nextBlock {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

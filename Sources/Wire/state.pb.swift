@@ -1713,6 +1713,75 @@ package nonisolated struct ProtoRecoveryValue: Sendable {
   package init() {}
 }
 
+/// By the log index of its draw.
+package nonisolated struct ProtoInspectionValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var inspector: UInt64 = 0
+
+  package var commitment: Data = Data()
+
+  package var document: UInt64 = 0
+
+  /// seconds
+  package var drawn: UInt64 = 0
+
+  /// of the draw's block
+  package var height: UInt64 = 0
+
+  /// seconds
+  package var deadline: UInt64 = 0
+
+  /// ascending by device
+  package var findings: [ProtoInspectionFinding] = []
+
+  /// seconds; until then 0, and no fields below
+  package var revealed: UInt64 = 0
+
+  package var plan: ProtoInspectionPlan {
+    get {_plan ?? ProtoInspectionPlan()}
+    set {_plan = newValue}
+  }
+  /// Returns true if `plan` has been explicitly set.
+  package var hasPlan: Bool {self._plan != nil}
+  /// Clears the value of `plan`. Subsequent reads from it will return its default value.
+  package mutating func clearPlan() {self._plan = nil}
+
+  package var sample: ProtoInspectionSample {
+    get {_sample ?? ProtoInspectionSample()}
+    set {_sample = newValue}
+  }
+  /// Returns true if `sample` has been explicitly set.
+  package var hasSample: Bool {self._sample != nil}
+  /// Clears the value of `sample`. Subsequent reads from it will return its default value.
+  package mutating func clearSample() {self._sample = nil}
+
+  package var seed: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _plan: ProtoInspectionPlan? = nil
+  fileprivate var _sample: ProtoInspectionSample? = nil
+}
+
+/// By the height of a block that follows a draw.
+package nonisolated struct ProtoSeedBlockValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 32 zero bytes until the block after it has ended
+  package var hash: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "drec.v1"
@@ -4343,6 +4412,120 @@ nonisolated extension ProtoRecoveryValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.vetoed != rhs.vetoed {return false}
     if lhs.allowed != rhs.allowed {return false}
     if lhs.takenOver != rhs.takenOver {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoInspectionValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".InspectionValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}inspector\0\u{1}commitment\0\u{1}document\0\u{1}drawn\0\u{1}height\0\u{1}deadline\0\u{1}findings\0\u{1}revealed\0\u{1}plan\0\u{1}sample\0\u{1}seed\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.inspector) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.drawn) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.height) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.deadline) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.findings) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.revealed) }()
+      case 9: try { try decoder.decodeSingularMessageField(value: &self._plan) }()
+      case 10: try { try decoder.decodeSingularMessageField(value: &self._sample) }()
+      case 11: try { try decoder.decodeSingularBytesField(value: &self.seed) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.inspector != 0 {
+      try visitor.visitSingularUInt64Field(value: self.inspector, fieldNumber: 1)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 2)
+    }
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 3)
+    }
+    if self.drawn != 0 {
+      try visitor.visitSingularUInt64Field(value: self.drawn, fieldNumber: 4)
+    }
+    if self.height != 0 {
+      try visitor.visitSingularUInt64Field(value: self.height, fieldNumber: 5)
+    }
+    if self.deadline != 0 {
+      try visitor.visitSingularUInt64Field(value: self.deadline, fieldNumber: 6)
+    }
+    if !self.findings.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.findings, fieldNumber: 7)
+    }
+    if self.revealed != 0 {
+      try visitor.visitSingularUInt64Field(value: self.revealed, fieldNumber: 8)
+    }
+    try { if let v = self._plan {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+    } }()
+    try { if let v = self._sample {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+    } }()
+    if !self.seed.isEmpty {
+      try visitor.visitSingularBytesField(value: self.seed, fieldNumber: 11)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoInspectionValue, rhs: ProtoInspectionValue) -> Bool {
+    if lhs.inspector != rhs.inspector {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs.drawn != rhs.drawn {return false}
+    if lhs.height != rhs.height {return false}
+    if lhs.deadline != rhs.deadline {return false}
+    if lhs.findings != rhs.findings {return false}
+    if lhs.revealed != rhs.revealed {return false}
+    if lhs._plan != rhs._plan {return false}
+    if lhs._sample != rhs._sample {return false}
+    if lhs.seed != rhs.seed {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSeedBlockValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SeedBlockValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}hash\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.hash) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.hash.isEmpty {
+      try visitor.visitSingularBytesField(value: self.hash, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSeedBlockValue, rhs: ProtoSeedBlockValue) -> Bool {
+    if lhs.hash != rhs.hash {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -934,6 +934,141 @@ package nonisolated enum ProtoRecallStep: SwiftProtobuf.Enum, Swift.CaseIterable
 
 }
 
+package nonisolated enum ProtoInspectionStep: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case draw // = 1
+  case findings // = 2
+  case reveal // = 3
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .draw
+    case 2: self = .findings
+    case 3: self = .reveal
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .draw: return 1
+    case .findings: return 2
+    case .reveal: return 3
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoInspectionStep] = [
+    .unspecified,
+    .draw,
+    .findings,
+    .reveal,
+  ]
+
+}
+
+/// Follows from an inspection's times, and is in no transaction or leaf.
+package nonisolated enum ProtoInspectionStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case `open` // = 1
+  case published // = 2
+  case abandoned // = 3
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .open
+    case 2: self = .published
+    case 3: self = .abandoned
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .open: return 1
+    case .published: return 2
+    case .abandoned: return 3
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoInspectionStatus] = [
+    .unspecified,
+    .open,
+    .published,
+    .abandoned,
+  ]
+
+}
+
+package nonisolated enum ProtoVisitOutcome: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case confirmed // = 1
+  case smaller // = 2
+
+  /// not there, or a double of another device
+  case missing // = 3
+
+  /// also a refused visit
+  case unreachable // = 4
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .confirmed
+    case 2: self = .smaller
+    case 3: self = .missing
+    case 4: self = .unreachable
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .confirmed: return 1
+    case .smaller: return 2
+    case .missing: return 3
+    case .unreachable: return 4
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoVisitOutcome] = [
+    .unspecified,
+    .confirmed,
+    .smaller,
+    .missing,
+    .unreachable,
+  ]
+
+}
+
 /// One transaction as it travels. The signatures stand in the order of the body's signers.
 package nonisolated struct ProtoSignedTransaction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -1278,6 +1413,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .replaceTakeoverKey(newValue)}
   }
 
+  package var inspect: ProtoInspect {
+    get {
+      if case .inspect(let v)? = _storage._action {return v}
+      return ProtoInspect()
+    }
+    set {_uniqueStorage()._action = .inspect(newValue)}
+  }
+
   /// Generation, 70 to 89.
   package var submitReads: ProtoSubmitReads {
     get {
@@ -1518,6 +1661,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case commitDocument(ProtoCommitDocument)
     case reviewDocument(ProtoReviewDocument)
     case replaceTakeoverKey(ProtoReplaceTakeoverKey)
+    case inspect(ProtoInspect)
     /// Generation, 70 to 89.
     case submitReads(ProtoSubmitReads)
     case submitEvidence(ProtoSubmitEvidence)
@@ -2407,6 +2551,24 @@ package nonisolated struct ProtoWithdrawReads: Sendable {
   // methods supported on all messages.
 
   /// that placed their energy
+  package var entry: UInt64 = 0
+
+  /// from 0, ascending; none for all
+  package var rows: [UInt32] = []
+
+  /// from rules 9 on: rows that waited, by the entries that placed them, ascending
+  package var later: [ProtoPlacedRows] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoPlacedRows: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
   package var entry: UInt64 = 0
 
   /// from 0, ascending; none for all
@@ -3344,6 +3506,135 @@ package nonisolated struct ProtoRecall: Sendable {
   fileprivate var _terms: ProtoRecallTerms? = nil
 }
 
+/// Without a producer or ranges it covers the whole network.
+package nonisolated struct ProtoInspectionPlan: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// seconds; the energy of readings that start from then on
+  package var start: UInt64 = 0
+
+  /// seconds
+  package var end: UInt64 = 0
+
+  package var producer: UInt64 = 0
+
+  /// a buyer's D-RECs, ascending
+  package var ranges: [ProtoRange] = []
+
+  package var draws: UInt32 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoInspectionFinding: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var device: UInt64 = 0
+
+  package var outcome: ProtoVisitOutcome = .unspecified
+
+  /// of the period, if the outcome is SMALLER
+  package var supportedWattHours: UInt64 = 0
+
+  /// number + 1 of a case with the evidence; 0: none
+  package var document: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoSampledDevice: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var device: UInt64 = 0
+
+  package var draws: UInt32 = 0
+
+  /// all of its energy in the period, also outside the plan's ranges
+  package var wattHours: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// The ledger cannot compute this. Verifiers do, from the log.
+package nonisolated struct ProtoInspectionSample: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var frameWattHours: UInt64 = 0
+
+  /// ascending
+  package var devices: [ProtoSampledDevice] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoInspect: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var step: ProtoInspectionStep = .unspecified
+
+  /// log index of the draw; 0 in the draw itself
+  package var inspection: UInt64 = 0
+
+  /// A draw:
+  package var commitment: Data = Data()
+
+  /// the inspector's own note of both
+  package var document: UInt64 = 0
+
+  /// seconds; findings come before it
+  package var deadline: UInt64 = 0
+
+  /// Findings, ascending by device. They replace earlier ones about the same devices.
+  package var findings: [ProtoInspectionFinding] = []
+
+  /// A reveal:
+  package var plan: ProtoInspectionPlan {
+    get {_plan ?? ProtoInspectionPlan()}
+    set {_plan = newValue}
+  }
+  /// Returns true if `plan` has been explicitly set.
+  package var hasPlan: Bool {self._plan != nil}
+  /// Clears the value of `plan`. Subsequent reads from it will return its default value.
+  package mutating func clearPlan() {self._plan = nil}
+
+  /// 32 bytes
+  package var secret: Data = Data()
+
+  package var sample: ProtoInspectionSample {
+    get {_sample ?? ProtoInspectionSample()}
+    set {_sample = newValue}
+  }
+  /// Returns true if `sample` has been explicitly set.
+  package var hasSample: Bool {self._sample != nil}
+  /// Clears the value of `sample`. Subsequent reads from it will return its default value.
+  package mutating func clearSample() {self._sample = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _plan: ProtoInspectionPlan? = nil
+  fileprivate var _sample: ProtoInspectionSample? = nil
+}
+
 /// On their way from a client to its node, or from there to the authorities.
 package nonisolated struct ProtoTransactions: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -3430,6 +3721,18 @@ nonisolated extension ProtoRecallStep: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0RECALL_STEP_UNSPECIFIED\0\u{1}RECALL_STEP_OPEN\0\u{1}RECALL_STEP_CONFIRM\0\u{1}RECALL_STEP_APPEAL\0\u{1}RECALL_STEP_UPHOLD\0\u{1}RECALL_STEP_DISMISS\0\u{1}RECALL_STEP_REPLACE\0")
 }
 
+nonisolated extension ProtoInspectionStep: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0INSPECTION_STEP_UNSPECIFIED\0\u{1}INSPECTION_STEP_DRAW\0\u{1}INSPECTION_STEP_FINDINGS\0\u{1}INSPECTION_STEP_REVEAL\0")
+}
+
+nonisolated extension ProtoInspectionStatus: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0INSPECTION_STATUS_UNSPECIFIED\0\u{1}INSPECTION_STATUS_OPEN\0\u{1}INSPECTION_STATUS_PUBLISHED\0\u{1}INSPECTION_STATUS_ABANDONED\0")
+}
+
+nonisolated extension ProtoVisitOutcome: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0VISIT_OUTCOME_UNSPECIFIED\0\u{1}VISIT_OUTCOME_CONFIRMED\0\u{1}VISIT_OUTCOME_SMALLER\0\u{1}VISIT_OUTCOME_MISSING\0\u{1}VISIT_OUTCOME_UNREACHABLE\0")
+}
+
 nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SignedTransaction"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}body\0\u{1}signatures\0\u{1}reads\0")
@@ -3476,7 +3779,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{4}\u{a}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{4}\u{d}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{4}\u{a}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{4}\u{c}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -3947,6 +4250,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
           if let v = v {
             if hadOneofValue {try decoder.handleConflictingOneOf()}
             _storage._action = .replaceTakeoverKey(v)
+          }
+        }()
+        case 58: try {
+          var v: ProtoInspect?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .inspect(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .inspect(v)
           }
         }()
         case 70: try {
@@ -4438,6 +4754,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .replaceTakeoverKey?: try {
         guard case .replaceTakeoverKey(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 57)
+      }()
+      case .inspect?: try {
+        guard case .inspect(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 58)
       }()
       case .submitReads?: try {
         guard case .submitReads(let v)? = _storage._action else { preconditionFailure() }
@@ -6247,6 +6567,46 @@ nonisolated extension ProtoVintageRun: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension ProtoWithdrawReads: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".WithdrawReads"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entry\0\u{1}rows\0\u{1}later\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 2: try { try decoder.decodeRepeatedUInt32Field(value: &self.rows) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.later) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 1)
+    }
+    if !self.rows.isEmpty {
+      try visitor.visitPackedUInt32Field(value: self.rows, fieldNumber: 2)
+    }
+    if !self.later.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.later, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoWithdrawReads, rhs: ProtoWithdrawReads) -> Bool {
+    if lhs.entry != rhs.entry {return false}
+    if lhs.rows != rhs.rows {return false}
+    if lhs.later != rhs.later {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoPlacedRows: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".PlacedRows"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entry\0\u{1}rows\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
@@ -6272,7 +6632,7 @@ nonisolated extension ProtoWithdrawReads: SwiftProtobuf.Message, SwiftProtobuf._
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  package static func ==(lhs: ProtoWithdrawReads, rhs: ProtoWithdrawReads) -> Bool {
+  package static func ==(lhs: ProtoPlacedRows, rhs: ProtoPlacedRows) -> Bool {
     if lhs.entry != rhs.entry {return false}
     if lhs.rows != rhs.rows {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
@@ -8245,6 +8605,250 @@ nonisolated extension ProtoRecall: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.ranges != rhs.ranges {return false}
     if lhs.holder != rhs.holder {return false}
     if lhs.replacements != rhs.replacements {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoInspectionPlan: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".InspectionPlan"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}start\0\u{1}end\0\u{1}producer\0\u{1}ranges\0\u{1}draws\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.start) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.end) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.producer) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.ranges) }()
+      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.draws) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.start != 0 {
+      try visitor.visitSingularUInt64Field(value: self.start, fieldNumber: 1)
+    }
+    if self.end != 0 {
+      try visitor.visitSingularUInt64Field(value: self.end, fieldNumber: 2)
+    }
+    if self.producer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.producer, fieldNumber: 3)
+    }
+    if !self.ranges.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.ranges, fieldNumber: 4)
+    }
+    if self.draws != 0 {
+      try visitor.visitSingularUInt32Field(value: self.draws, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoInspectionPlan, rhs: ProtoInspectionPlan) -> Bool {
+    if lhs.start != rhs.start {return false}
+    if lhs.end != rhs.end {return false}
+    if lhs.producer != rhs.producer {return false}
+    if lhs.ranges != rhs.ranges {return false}
+    if lhs.draws != rhs.draws {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoInspectionFinding: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".InspectionFinding"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}outcome\0\u{3}supported_watt_hours\0\u{1}document\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.outcome) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.supportedWattHours) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.device != 0 {
+      try visitor.visitSingularUInt64Field(value: self.device, fieldNumber: 1)
+    }
+    if self.outcome != .unspecified {
+      try visitor.visitSingularEnumField(value: self.outcome, fieldNumber: 2)
+    }
+    if self.supportedWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.supportedWattHours, fieldNumber: 3)
+    }
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoInspectionFinding, rhs: ProtoInspectionFinding) -> Bool {
+    if lhs.device != rhs.device {return false}
+    if lhs.outcome != rhs.outcome {return false}
+    if lhs.supportedWattHours != rhs.supportedWattHours {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSampledDevice: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SampledDevice"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}draws\0\u{3}watt_hours\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.draws) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.wattHours) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.device != 0 {
+      try visitor.visitSingularUInt64Field(value: self.device, fieldNumber: 1)
+    }
+    if self.draws != 0 {
+      try visitor.visitSingularUInt32Field(value: self.draws, fieldNumber: 2)
+    }
+    if self.wattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.wattHours, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSampledDevice, rhs: ProtoSampledDevice) -> Bool {
+    if lhs.device != rhs.device {return false}
+    if lhs.draws != rhs.draws {return false}
+    if lhs.wattHours != rhs.wattHours {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoInspectionSample: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".InspectionSample"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}frame_watt_hours\0\u{1}devices\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.frameWattHours) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.devices) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.frameWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.frameWattHours, fieldNumber: 1)
+    }
+    if !self.devices.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.devices, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoInspectionSample, rhs: ProtoInspectionSample) -> Bool {
+    if lhs.frameWattHours != rhs.frameWattHours {return false}
+    if lhs.devices != rhs.devices {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoInspect: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Inspect"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}step\0\u{1}inspection\0\u{1}commitment\0\u{1}document\0\u{1}deadline\0\u{1}findings\0\u{1}plan\0\u{1}secret\0\u{1}sample\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.step) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.inspection) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.deadline) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.findings) }()
+      case 7: try { try decoder.decodeSingularMessageField(value: &self._plan) }()
+      case 8: try { try decoder.decodeSingularBytesField(value: &self.secret) }()
+      case 9: try { try decoder.decodeSingularMessageField(value: &self._sample) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 1)
+    }
+    if self.inspection != 0 {
+      try visitor.visitSingularUInt64Field(value: self.inspection, fieldNumber: 2)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 3)
+    }
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 4)
+    }
+    if self.deadline != 0 {
+      try visitor.visitSingularUInt64Field(value: self.deadline, fieldNumber: 5)
+    }
+    if !self.findings.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.findings, fieldNumber: 6)
+    }
+    try { if let v = self._plan {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+    } }()
+    if !self.secret.isEmpty {
+      try visitor.visitSingularBytesField(value: self.secret, fieldNumber: 8)
+    }
+    try { if let v = self._sample {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoInspect, rhs: ProtoInspect) -> Bool {
+    if lhs.step != rhs.step {return false}
+    if lhs.inspection != rhs.inspection {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs.deadline != rhs.deadline {return false}
+    if lhs.findings != rhs.findings {return false}
+    if lhs._plan != rhs._plan {return false}
+    if lhs.secret != rhs.secret {return false}
+    if lhs._sample != rhs._sample {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

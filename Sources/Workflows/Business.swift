@@ -78,6 +78,9 @@ package struct Business: Sendable {
         case .uphold: try await decideRecall(.uphold, &input)
         case .dismiss: try await decideRecall(.dismiss, &input)
         case .replace: try await replaceRecalled(&input)
+        case .drawSample: try await drawSample(&input)
+        case .recordVisit: try await recordVisit(&input, files)
+        case .publishInspection: try await publishInspection(&input)
         }
     }
 
@@ -90,6 +93,7 @@ package struct Business: Sendable {
         return switch procedure {
         case .confirmRecall: try await consequences(ofConfirming: recallCase(&input))
         case .approve: try await consequences(ofApproving: &input)
+        case .publishInspection: try await ownInspection(&input).consequencesOfPublishing()
         case .reject: try await consequences(ofRejecting: &input)
         default: nil
         }

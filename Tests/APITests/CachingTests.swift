@@ -57,12 +57,15 @@ import Verifier
         table["/v1/accounts/{id}/balance"] = ("/v1/accounts/A2/balance", forAMoment)
         for list in [
             "verifications", "attestors", "offers", "eacs", "programmes", "policies", "doubles",
-            "market", "sales", "documents", "threads", "recalls",
+            "market", "sales", "documents", "threads", "recalls", "inspections",
         ] {
             table["/v1/\(list)"] = ("/v1/\(list)", forAMoment)
         }
         table["/v1/recalls/{id}"] = ("/v1/recalls/14", forAMoment)
         table["/v1/recalls/{id}/holders"] = ("/v1/recalls/14/holders", forAMoment)
+        table["/v1/inspections/{id}"] = ("/v1/inspections/15", forAMoment)
+        table["/v1/inspections/{id}/visits"] = ("/v1/inspections/15/visits", forAMoment)
+        table["/v1/inspected-energy"] = ("/v1/inspected-energy?ranges=DREC101-2021-1", forAMoment)
         table["/v1/recall-plan"] = ("/v1/recall-plan?devices=D1", forAMoment)
         table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
         for (kind, id) in [

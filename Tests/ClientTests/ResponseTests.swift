@@ -94,6 +94,8 @@ struct ResponseTests {
                 list: .documents(party: account, author: account, kind: .case, starts: .case)),
             AnyResource(.recall(entry)), AnyResource(.holders(ofRecall: entry)),
             AnyResource(list: .recalls(producer: account)),
+            AnyResource(.inspection(entry)), AnyResource(.visits(ofInspection: entry)),
+            AnyResource(list: .inspections(inspector: account)),
             AnyResource(list: .threads([entry])),
             AnyResource(list: .deliveries(to: entry, by: account)),
         ]

@@ -144,7 +144,7 @@ struct GoldenRecordTests {
             .submissionUnknown, .rowsInvalid, .rulesNotInForce, .saleInvalid, .claimedElsewhere,
             .aboveYearLimit, .correctionInvalid, .underSerial, .claimInvalid, .claimReplaced,
             .redemptionBound, .meterSignatureMissing, .reviewerLimitReached, .approvalMissing,
-            .recallInvalid, .replacementsOwed,
+            .recallInvalid, .replacementsOwed, .inspectionInvalid,
         ]
         let reservations = RefusalCode.allCases.filter { (624...636).contains($0.rawValue) }
         let first = RefusalCode.allCases.filter {
@@ -172,7 +172,7 @@ struct GoldenRecordTests {
                 "513 rowsInvalid",
                 "514 underSerial", "515 claimInvalid", "516 claimReplaced", "517 redemptionBound",
                 "623 rulesNotInForce", "811 reviewerLimitReached", "812 approvalMissing",
-                "813 recallInvalid", "814 replacementsOwed",
+                "813 recallInvalid", "814 replacementsOwed", "815 inspectionInvalid",
             ])
         #expect(Set(RefusalCode.allCases.map(\.sentence)).count == RefusalCode.allCases.count)
         let project = #filePath.split(separator: "/", omittingEmptySubsequences: false).dropLast(3)

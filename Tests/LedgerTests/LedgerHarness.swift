@@ -68,6 +68,7 @@ struct LedgerHarness {
 
     /// Ends the block, audits it and begins the next one.
     mutating func seal(at time: Timestamp? = nil) throws {
+        try execution.recordSeedBlock(parent: Digest.sha256(Array("block \(height - 1)".utf8)))
         try execution.end(parentTime: parentTime)
         parentTime = execution.context.time
         if isAudited {

@@ -51,6 +51,10 @@ extension RefusalExamples {
             ledger = try .sold()
             try ledger.perform(Sample.recall(.confirm, 1), by: .auditor)
         },
+        .inspectionInvalid: { ledger in
+            ledger = try .sold()
+            try ledger.perform(Sample.finding(.confirmed, of: [1], in: 1), by: .auditor)
+        },
         .replacementsOwed: { ledger in
             ledger = try .sold()
             try ledger.recall([serials(1, 60)])

@@ -4,7 +4,7 @@ package import Gateway
 package import Ledger
 package import Primitives
 import SwiftProtobuf
-import Wire
+package import Wire
 
 /// A gateway whose lists are of a few records that are at hand: filters and pages are made here.
 package protocol ListedGateway: LedgerGateway {
@@ -33,6 +33,12 @@ extension ListedGateway {
     { [:] }
 
     package func accounts(relyingOn ranges: [DRECRange]) -> [AccountID: UInt64] { [:] }
+    package func sample(of plan: ProtoInspectionPlan, before entry: LogIndex?, seed: Digest)
+        -> ProtoInspectionSample
+    { ProtoInspectionSample() }
+    package func inspections(covering ranges: [DRECRange]) -> InspectionCoverage {
+        InspectionCoverage()
+    }
     package func scope(ofRecall entry: LogIndex) -> RecallScope? {
         entry == SampleMarket.recall.entry ? RecallScope() : nil
     }
@@ -108,7 +114,7 @@ extension ListedGateway {
             listedRetirements, listedReservations, listedReviews, listedTransactions,
             listedVerifications, listedOffers, listedCertificates, listedAttestors,
             [PolicyRecord(effective: Timestamp(0), value: .initial)], [SampleMarket.document],
-            [SampleMarket.sale], [SampleMarket.recall],
+            [SampleMarket.sale], [SampleMarket.recall], [SampleMarket.inspection],
         ]
         return lists.joined().compactMap { $0 as? Item }
     }

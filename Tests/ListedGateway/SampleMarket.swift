@@ -27,6 +27,15 @@ package struct SampleMarket: MarketGateway, DocumentGateway {
             $0.opened = 1_640_000_000
         }, at: Timestamp(1_640_000_000))
 
+    static let inspection = InspectionRecord(
+        entry: LogIndex(15),
+        value: .with {
+            $0.inspector = 3
+            $0.document = 12
+            $0.drawn = 1_640_000_000
+            $0.deadline = 1_641_000_000
+        }, at: Timestamp(1_640_000_000))
+
     package let node = Digest.zero
     private let seller: AccountRecord
 

@@ -136,7 +136,7 @@ def withdrawal(entry):
     """The rows that were taken back (none: all) by the entry that had placed them, and what completed D-RECs."""
     body = entry["body"]
     if body["withdraw_reads"]:
-        signed = [(body["withdraw_reads"], body["reads_count"])]
+        signed = [(one, body["reads_count"]) for one in [body["withdraw_reads"], *body["withdraw_reads"]["later"]]]
     else:
         signed = [(one, len(numbers((one["recorded"] or {}).get("device", b""))))
                   for one in body["submit_reads"]["replaces"]]

@@ -21,8 +21,8 @@ MESSAGES = {
         50: ("review_evidence", "ReviewEvidence"), 52: ("open_project", "OpenProject"),
         53: ("assign_devices", "AssignDevices"), 54: ("replace_meter", "ReplaceMeter"),
         55: ("commit_document", "CommitDocument"), 56: ("review_document", "ReviewDocument"),
-        57: ("replace_takeover_key", "ReplaceTakeoverKey"), 70: ("submit_reads", "SubmitReads"),
-        71: ("submit_evidence", "SubmitEvidence"), 72: ("attest", "Attest"),
+        57: ("replace_takeover_key", "ReplaceTakeoverKey"), 58: ("inspect", "Inspect"),
+        70: ("submit_reads", "SubmitReads"), 71: ("submit_evidence", "SubmitEvidence"), 72: ("attest", "Attest"),
         73: ("revoke_attestation", "RevokeAttestation"), 74: ("issue", "Issue"),
         75: ("withdraw_reads", "WithdrawReads"), 90: ("mint", "Mint"), 91: ("trade", "Trade"),
         92: ("redeem", "Redeem"), 93: ("retire", "Retire"), 94: ("reserve", "Reserve"),
@@ -214,6 +214,11 @@ MESSAGES = {
     "ReplaceTakeoverKey": {
         1: ("account", "u64"), 2: ("key", "bytes"), 3: ("allows_recovery", "bool"),
     },
+    "Inspect": {
+        1: ("step", "enum"), 2: ("inspection", "u64"), 3: ("commitment", "bytes"), 4: ("document", "u64"),
+        5: ("deadline", "u64"), 6: ("findings", ["InspectionFinding"]), 7: ("plan", "InspectionPlan"),
+        8: ("secret", "bytes"), 9: ("sample", "InspectionSample"),
+    },
     "SubmitReads": {
         1: ("defer_mint", "bool"), 2: ("replaces", ["ReplacedReads"]), 3: ("counters", ["CorrectedCounter"]),
     },
@@ -231,7 +236,7 @@ MESSAGES = {
         1: ("verification", "u64"),
     },
     "WithdrawReads": {
-        1: ("entry", "u64"), 2: ("rows", "packed32"),
+        1: ("entry", "u64"), 2: ("rows", "packed32"), 3: ("later", ["PlacedRows"]),
     },
     "Mint": {
         1: ("evidence", "u64"), 2: ("owner", "u64"),
@@ -313,7 +318,7 @@ MESSAGES = {
         32: ("reads_withdrawn", "ReadsWithdrawn"), 33: ("document_committed", "DocumentCommitted"),
         34: ("sale_changed", "SaleChanged"), 35: ("document_reviewed", "DocumentReviewed"),
         36: ("suspension_changed", "SuspensionChanged"), 37: ("recovery_changed", "RecoveryChanged"),
-        38: ("recall_changed", "RecallChanged"),
+        38: ("recall_changed", "RecallChanged"), 39: ("inspection_changed", "InspectionChanged"),
     },
     "AuthorityValue": {
         1: ("account", "u64"), 2: ("name", "text"), 3: ("vote_key", "bytes"), 4: ("tls_key", "bytes"),
@@ -383,6 +388,15 @@ MESSAGES = {
     "DeviceRange": {
         1: ("first", "u64"), 2: ("last", "u64"),
     },
+    "InspectionFinding": {
+        1: ("device", "u64"), 2: ("outcome", "enum"), 3: ("supported_watt_hours", "u64"), 4: ("document", "u64"),
+    },
+    "InspectionPlan": {
+        1: ("start", "u64"), 2: ("end", "u64"), 3: ("producer", "u64"), 4: ("ranges", ["Range"]), 5: ("draws", "u32"),
+    },
+    "InspectionSample": {
+        1: ("frame_watt_hours", "u64"), 2: ("devices", ["SampledDevice"]),
+    },
     "ReplacedReads": {
         1: ("entry", "u64"), 2: ("recorded", "ReadColumns"), 3: ("rows", "packed32"),
     },
@@ -398,6 +412,9 @@ MESSAGES = {
     },
     "AttestedReads": {
         1: ("verification", "u64"), 2: ("reads_root", "bytes"),
+    },
+    "PlacedRows": {
+        1: ("entry", "u64"), 2: ("rows", "packed32"),
     },
     "Range": {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("first", "u64"), 4: ("last", "u64"),
@@ -514,6 +531,12 @@ MESSAGES = {
     "RecallChanged": {
         1: ("recall", "u64"), 2: ("producer", "u64"), 3: ("step", "enum"), 4: ("ranges", ["Range"]),
         5: ("owed", "u64"),
+    },
+    "InspectionChanged": {
+        1: ("inspection", "u64"), 2: ("step", "enum"), 3: ("next_block", "bytes"),
+    },
+    "SampledDevice": {
+        1: ("device", "u64"), 2: ("draws", "u32"), 3: ("watt_hours", "u64"),
     },
     "SeriesIssue": {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("offset", "u64"), 4: ("length", "u64"), 5: ("first", "u64"),

@@ -140,7 +140,7 @@ SIXTH = {"DeviceRegistration": [3, 4], "CloseDevice": [3], "SubmitReads": [2, 3]
          "EnergyIssued": [6, 7, 8, 9], "DeviceValue": [8, 9, 10, 11], "FrozenValue": [3],
          "VerificationValue": [12, 13, 14]}
 NINTH = {"Mint": [2], "ProjectCreated": [4], "ReadsAccepted": [5], "EnergyPlaced": [6, 7], "ProjectValue": [9],
-         "LotValue": [5, 6], "DeviceDetails": [15]}
+         "LotValue": [5, 6], "DeviceDetails": [15], "WithdrawReads": [3]}
 # By message and name of a field, the version that knows it first.
 SINCE = {message: {proof_fields.MESSAGES[message][number][0]: place + 1
                    for place, known in enumerate(VERSIONS) for number in known.get(message, ())}

@@ -86,7 +86,7 @@ struct ImportMatrix {
                     own: toThree.union(["Catalogue", "API", "Client", "Parquet"])),
                 Row("Replica", level: 4, own: toThree),
                 // Describes what is in the ledger; knows no store, no node and no face.
-                Row("Catalogue", level: 4, own: toOne.union(["Localization", "Ledger"])),
+                Row("Catalogue", level: 4, own: toOne.union(["Localization", "Ledger", "Merkle"])),
                 Row("Simulator", level: 5, own: toFour),
                 Row(
                     "Store", level: 5, own: toThree.union(["Catalogue", "CStorage"]),
@@ -145,8 +145,7 @@ struct ImportMatrix {
                     "Workflows", level: 6,
                     own: [
                         "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client",
-                        "Claims",
-                        "Intake", "Verifier",
+                        "Claims", "Intake", "Screen", "Verifier",
                     ]),
                 Row(
                     "Commands", level: 12,
@@ -184,7 +183,7 @@ struct ImportMatrix {
                 "Recording", level: 8, own: common.union(["Custody", "Connectors", "Inboxes"]),
                 others: storage),
             Row(
-                "Routines", level: 9, own: common.union(["Custody", "Recording"]),
+                "Routines", level: 9, own: common.union(["Custody", "Recording", "Screen"]),
                 others: storage.union(["ServiceLifecycle"])),
             Row("FormData", level: 10, own: services.union(["Markup"]), others: http),
             Row(

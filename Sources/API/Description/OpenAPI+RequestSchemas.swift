@@ -19,6 +19,11 @@ extension OpenAPI {
                 "deferred": .described(
                     .boolean, "Reads above the expected generation are held, not refused."),
             ], optional: ["replaces", "deferred"]),
+        "SampleQuery": .object(
+            [
+                "plan": .open("InspectionPlan in Protobuf's JSON."), "seed": .hash,
+                "before": .described(.number, "The entry of the draw; by default the log's end."),
+            ], optional: ["before"]),
         "ContentsNode": .object(["network": .hash, "node": .hash]),
         "ContentsQuery": .object([
             "documents": .list(

@@ -68,6 +68,8 @@ extension OpenAPI {
         VerifiedEnergy.fields.type, DoubleClaimRecord.fields.type,
         AccountTotals.fields.type, ClientRecord.pageFields.type, FleetPage.fields.type,
         RecallRecord.fields.type, RecallScope.fields.type,
+        InspectionRecord.fields.type, InspectionRecord.visitFields.type,
+        InspectionCoverage.fields.type,
         ThreadRecord.fields.type, MarketResults.fields.type, SupplyQuery.answer.type,
         EnergyAnswers.delivery.type,
     ])

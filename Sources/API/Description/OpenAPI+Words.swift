@@ -59,6 +59,8 @@ extension OpenAPI {
         "/v1/sales buyer": "Only sales to this account.",
         "/v1/sales seller": "Only sales by this account.",
         "producer": "Only recalls against this account.",
+        "inspector": "Only inspections that this account drew.",
+        "ranges": "Up to 100 ranges of D-RECs, with commas.",
         "devices": "The devices whose readings are false.",
         "start": "Only readings that start from then on: a second of Unix time.",
         "end": "Only readings that start before then: a second of Unix time.",

@@ -243,6 +243,7 @@ enum OpenAPI {
         "author": .account, "commitment": .hash, "file": .hash, "document": .entry, "page": .entry,
         "sale": .entry, "without": .text("Devices, such as D5..9,D12."),
         "devices": .text("Devices, such as D5..9,D12."), "start": .natural, "end": .natural,
+        "ranges": .text("Such as DREC101-2021-1..9,DREC102-2021-42."),
         "small": .words(["false", "true"]),
         "ids": .text("Ids of the list's items."),
         "registry": .text("A name."), "block": .text("A name."),

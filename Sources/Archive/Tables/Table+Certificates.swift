@@ -47,7 +47,7 @@ extension Table {
         return rows
     }
 
-    private static func retirementReason(of entry: ArchiveEntry) -> ProtoRetirementReason? {
+    static func retirementReason(of entry: ArchiveEntry) -> ProtoRetirementReason? {
         switch entry.body.action {
         case .retire(let action): action.reason
         case .anchorRetirement: .externalRegistry

@@ -69,7 +69,7 @@ extension Table {
         let repeated: Int = entry.transaction.reads.count
         switch entry.body.action {
         case .withdrawReads(let action):
-            return rows(action.rows, of: repeated, in: action.entry, "withdrawn")
+            return action.parts.flatMap { rows($0.rows, of: repeated, in: $0.entry, "withdrawn") }
         case .submitReads(let action):
             return action.replaces.flatMap {
                 rows($0.rows, of: $0.recorded.device.count, in: $0.entry, "replaced")

@@ -50,6 +50,14 @@ package enum CertificateActions {
     ) {
         Field("entry", "Ledger entry", .entry) { $0.entry }
         Field("rows", "Rows", .list(.small), about: "From 0; none for all.") { $0.rows }
+        Field("later", "Rows that waited", Kind.list(.record(placedRows)).later { $0.isEmpty }) {
+            $0.later
+        }
+    }
+
+    private static let placedRows: Fields<ProtoPlacedRows> = Fields("PlacedRows") {
+        Field("entry", "Ledger entry", .entry) { $0.entry }
+        Field("rows", "Rows", .list(.small), about: "From 0; none for all.") { $0.rows }
     }
 
     static let mint = Action(

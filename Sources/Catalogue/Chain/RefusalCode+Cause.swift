@@ -244,6 +244,7 @@ extension RefusalCode {
         case .reviewerLimitReached:
             Phrase("The reviewer would approve more than its limit for a year.")
         case .approvalMissing: Phrase("No approval covers the readings that wait.")
+        case .inspectionInvalid: Phrase("This account cannot take this step of the inspection now.")
         case .recallInvalid: Phrase("This account cannot take this step of the recall now.")
         case .replacementsOwed: Phrase("The producer must first replace recalled certificates.")
         }

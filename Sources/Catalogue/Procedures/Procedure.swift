@@ -32,6 +32,9 @@ package enum Procedure: String, CaseIterable, Sendable {
     case uphold = "recall-uphold"
     case dismiss = "recall-dismiss"
     case replace = "recall-replace"
+    case drawSample = "inspection-draw"
+    case recordVisit = "inspection-record"
+    case publishInspection = "inspection-publish"
 
     package static let invoiceFields: [RequestField] = [
         .invoiceNumber, .address, .bank, .taxRate, .taxNote, .paymentDays,
@@ -68,13 +71,17 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .uphold: "As the initiative, make a recall final after an appeal."
         case .dismiss: "As the initiative, end a recall; or withdraw your own unconfirmed one."
         case .replace: "Replace recalled D-RECs as their producer, or take yours as a holder."
+        case .drawSample: "As a reviewer, draw a secret random sample of devices to visit."
+        case .recordVisit: "Record what the visit of a drawn device found."
+        case .publishInspection: "Publish an inspection's plan, sample and bound."
         }
     }
 
     /// The field that names what it acts on.
     package var subject: RequestField? {
         switch self {
-        case .request, .publish, .send, .recover, .veto: nil
+        case .request, .publish, .send, .recover, .veto, .drawSample: nil
+        case .recordVisit, .publishInspection: .inspection
         case .release: .reservation
         case .openRecall: .devices
         case .confirmRecall, .appeal, .uphold, .dismiss, .replace: .recall
@@ -111,13 +118,16 @@ package enum Procedure: String, CaseIterable, Sendable {
                 .minimumOrder, .price, .currency, .removePhotos, .consent,
             ]
         case .send: [.to, .subject, .note, .devices, .thread, .replaces, .ownAttributes]
-        case .approve: [.devices, .from, .meters, .note, .commitment, .revoke]
+        case .approve: [.devices, .from, .meters, .declineOthers, .note, .commitment, .revoke]
         case .reject: [.devices, .note]
         case .suspend: [.reason, .note]
         case .recover: [.owner, .takeoverKey, .allowRecovery]
         case .veto: [.owner]
         case .openRecall: [.from, .until, .note, .to]
         case .confirmRecall: [.note, .confirmed]
+        case .drawSample: [.from, .until, .draws, .producer, .buyer, .deadline]
+        case .recordVisit: [.device, .outcome, .supported, .note]
+        case .publishInspection: [.confirmed]
         case .appeal, .uphold, .dismiss: [.note]
         case .paid, .withdraw, .reinstate, .replace: []
         }
@@ -129,6 +139,10 @@ package enum Procedure: String, CaseIterable, Sendable {
         case (.openRecall, .from): "The first day of the false readings; by default all are false."
         case (.openRecall, .until): "The day before which they end; by default they do not."
         case (.openRecall, .to): "A second reviewer, who can then read the case."
+        case (.drawSample, .from): "The first day of the energy to inspect."
+        case (.drawSample, .until): "The day before which it ends."
+        case (.recordVisit, .note): "What you saw. The owner and the initiative read it."
+        case (.publishInspection, .confirmed): "Without it the response only states the bound."
         case (.approve, .document), (.reject, .document):
             "The number of papers, or the entry of held readings."
         case (.approve, .devices), (.reject, .devices):
@@ -142,8 +156,10 @@ package enum Procedure: String, CaseIterable, Sendable {
     package var allFields: [RequestField] { (subject.map { [$0] } ?? []) + fields }
 
     package var takesFiles: Bool {
-        [.accept, .invoice, .credit, .message, .dispute, .publish, .send, .openRecall, .appeal]
-            .contains(self)
+        [
+            .accept, .invoice, .credit, .message, .dispute, .publish, .send, .openRecall, .appeal,
+            .recordVisit,
+        ].contains(self)
     }
 
     /// A key needs one of these to try it. The ledger has the last word.
@@ -153,7 +169,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .send: [.admin, .devices, .attesting]
         case .withdraw: .all
         case .approve, .reject, .dismiss: [.admin, .attesting]
-        case .openRecall, .confirmRecall: .attesting
+        case .openRecall, .confirmRecall, .drawSample, .recordVisit, .publishInspection: .attesting
         case .replace: .trading
         case .appeal, .uphold, .dispute, .release, .suspend, .reinstate, .recover, .veto: .admin
         case .deliver, .cancel: [.trading, .admin]

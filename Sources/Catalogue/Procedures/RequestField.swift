@@ -16,7 +16,8 @@ package enum RequestField: String, CaseIterable, Sendable {
     case removePhotos, consent, files
     case to, subject, thread, replaces, commitment, revoke, from, meters
     case device, reason, owner, takeoverKey, allowRecovery
-    case recall, confirmed, ownAttributes
+    case recall, confirmed, ownAttributes, declineOthers
+    case inspection, draws, producer, buyer, deadline, outcome, supported
 
     /// The field for one of ``OriginFilter/names``.
     package init(originName: String) { self = Self(rawValue: originName) ?? .deviceKind }
@@ -32,12 +33,13 @@ package enum RequestField: String, CaseIterable, Sendable {
     package var control: Control {
         switch self {
         case .billing, .note, .address, .bank, .story: .paragraphs
-        case .firstDay, .lastDay, .day, .from, .until: .day
+        case .firstDay, .lastDay, .day, .from, .until, .deadline: .day
         case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters,
-            .confirmed, .ownAttributes:
+            .confirmed, .ownAttributes, .declineOthers:
             .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         case .minGrade: .choice(ProtoGrade.choices)
+        case .outcome: .choice(ProtoVisitOutcome.choices)
         default: .line
         }
     }
@@ -108,6 +110,29 @@ package enum RequestField: String, CaseIterable, Sendable {
                 Phrase("The environmental attributes of this energy are ours"),
                 Phrase("No lease, power contract or other registry gives them to anybody else.")
             )
+        case .declineOthers: (Phrase("Decline the devices that I do not approve"), nil)
+        default: inspectionTexts
+        }
+    }
+
+    private var inspectionTexts: (label: Phrase, hint: Phrase?)? {
+        switch self {
+        case .draws:
+            (
+                Phrase("Draws"),
+                Phrase("If all are confirmed, 59 give a bound of 5 %, and 299, the default, 1 %.")
+            )
+        case .producer:
+            (Phrase("Only this producer’s energy"), Phrase("A number such as A17, or a name."))
+        case .buyer:
+            (Phrase("Only this buyer’s certificates"), Phrase("A number such as A17, or a name."))
+        case .deadline: (Phrase("Last day for visits"), Phrase("By default in 30 days."))
+        case .outcome: (Phrase("Outcome"), nil)
+        case .supported:
+            (
+                Phrase("Supported energy, kWh"),
+                Phrase("If it is smaller than claimed: what the meter shows for the period.")
+            )
         default: nil
         }
     }
@@ -144,6 +169,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         .replaces: "The number of the device papers to replace.",
         .commitment: "The commitment of the version that you read; by default the latest.",
         .recall: "The recall's number.",
+        .inspection: "The inspection's number.",
         .confirmed: "Without it the response only says whose D-RECs would be frozen.",
         .revoke: "Revokes the approval instead.",
         .allowRecovery: "Whether the sponsor and the initiative may propose a takeover key.",

@@ -122,6 +122,7 @@ extension RefusalCode {
         case .meterSignatureMissing: Phrase("Send the reading as the meter signed it.")
         case .reviewerLimitReached: Phrase("Another reviewer must approve the remaining devices.")
         case .approvalMissing: Phrase("Send the devices’ papers to a reviewer.")
+        case .inspectionInvalid: Phrase("Check the inspection’s status and its deadline.")
         case .recallInvalid: Phrase("Check the recall’s status and its deadline.")
         case .replacementsOwed: Phrase("The recall’s page shows what is owed, and to whom.")
         }

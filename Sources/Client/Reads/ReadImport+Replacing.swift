@@ -103,11 +103,11 @@ extension ReadImport {
                 sources[entry] = try await ReadWithdrawal(placedFor: entry, signer.client)
             }
             guard let source = sources[entry] else { continue }
-            for (placed, rows) in source.parts(of: reads.map { Int(clamping: $0.place) }) {
+            for placed in source.parts(of: reads.map { Int(clamping: $0.place) }) {
                 var one = ProtoReplacedReads()
-                one.entry = placed.entry.rawValue
+                one.entry = placed.entry
                 one.recorded = ProtoReadColumns(source.recorded)
-                one.rows = rows.map { UInt32(truncatingIfNeeded: $0) }
+                one.rows = placed.rows
                 replaced.append(one)
             }
         }

@@ -6,7 +6,7 @@ package import Wire
 
 /// Withdraws rows of an entry: all of its rows travel again, as the ledger recorded them.
 package struct ReadWithdrawal {
-    private(set) var entry: LogIndex
+    let entry: LogIndex
     package let recorded: [ReadRow]
     /// The entries that placed rows which had waited.
     private var laterMints: [V1.LaterMint] = []
@@ -29,16 +29,17 @@ package struct ReadWithdrawal {
     }
 
     /// The rows by the entry that the ledger withdraws them from, ascending.
-    package func parts(of rows: [Int]) -> [(source: ReadWithdrawal, rows: [Int])] {
+    func parts(of rows: [Int]) -> [ProtoPlacedRows] {
         var placing: [Int: LogIndex] = [:]
         for mint in laterMints {
             for row in (mint.rows ?? []).flatMap(\.rows) { placing[row] = mint.entry }
         }
         let groups = Dictionary(grouping: rows.sorted()) { placing[$0] ?? entry }
         return groups.sorted { $0.key < $1.key }.map { entry, rows in
-            var source = self
-            source.entry = entry
-            return (source, rows)
+            var part: ProtoPlacedRows = ProtoPlacedRows()
+            part.entry = entry.rawValue
+            part.rows = rows.map { UInt32(truncatingIfNeeded: $0) }
+            return part
         }
     }
 
@@ -52,9 +53,11 @@ package struct ReadWithdrawal {
         {
             try await ReadWithdrawal.requireNoHandOver(after: chosen, signer.client)
         }
+        let placed: [ProtoPlacedRows] = parts(of: rows ?? Array(recorded.indices))
         var action = ProtoWithdrawReads()
-        action.entry = entry.rawValue
-        action.rows = rows?.map { UInt32($0) } ?? []
+        action.entry = placed.first?.entry ?? entry.rawValue
+        if rows != nil || placed.count > 1 { action.rows = placed.first?.rows ?? [] }
+        action.later = Array(placed.dropFirst())
         return try await signer.submit(.withdrawReads(action), reads: recorded, channel: channel)
     }
 

@@ -42,6 +42,9 @@ extension ProtoDataSource: NamedCase {}
 extension ProtoDeviceKind: NamedCase {}
 extension ProtoDeviceStatus: NamedCase {}
 extension ProtoDocumentKind: NamedCase {}
+extension ProtoInspectionStatus: NamedCase {}
+extension ProtoInspectionStep: NamedCase {}
+extension ProtoVisitOutcome: NamedCase {}
 extension ProtoEvidenceStep: NamedCase {}
 extension ProtoFrequency: NamedCase {}
 extension ProtoGrade: NamedCase {}

@@ -94,12 +94,15 @@ struct ClaimCommand: ParsableCommand {
             if report.eligible + report.leftOut < plan.forecast.eligible {
                 Output.note("warning: the plan is not fully redeemed")
             }
+            let inspected: String = try await ReportInspections(
+                report, of: plan.account, node.client
+            ).paragraphs.map { "Note: \($0.text)" }.joined(separator: "\n")
             node.answer(
                 ["file": .string(path), "report": try report.canonicalJSON()],
                 or:
                     """
-                    \(report.text)\n\nOpen \(folder.prefix)report.html, and give your \
-                    auditor \(path)
+                    \(report.text)\n\(inspected)\n\nOpen \(folder.prefix)report.html, and give \
+                    your auditor \(path)
                     """
             )
         }

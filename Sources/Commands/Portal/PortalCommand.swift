@@ -7,8 +7,8 @@ import Wire
 
 struct PortalCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "portal", abstract: "Manage the users of a member's portal.",
-        subcommands: [Invite.self])
+        commandName: "portal", abstract: "Give a member's portal users, or irradiance data.",
+        subcommands: [Invite.self, IrradianceCommand.self])
 
     struct Invite: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

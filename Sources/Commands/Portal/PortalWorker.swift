@@ -9,7 +9,7 @@ enum PortalWorker {
     static var isRequested: Bool { CommandLine.arguments.dropFirst() == [ChildRequest.argument] }
 
     private static let tasks: [any ChildTask.Type] = [
-        FileTask.self, JobImport.self, PlatformUploadTask.self, ClaimTask.self,
+        FileTask.self, JobImport.self, PlatformUploadTask.self, ClaimTask.self, ScreenTask.self,
     ]
 
     /// Reads a task from standard input, and writes its outcome to standard output.

@@ -33,14 +33,10 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
             "\(chosen.count.counted("reading")) with \(energy) Wh of entry \(entry) "
                 + "\(chosen.count == 1 ? "is" : "are") withdrawn, and the "
                 + "D-RECs that this energy is in are withdrawn too.", mustBeAnswered: true)
-        // Rows that waited were placed by later entries, and each needs a transaction.
-        for (source, part) in withdrawal.parts(of: chosen) {
-            let isAll = rows == nil && part.count == recorded.count
-            let receipt = try await source.submit(rows: isAll ? nil : part, signer, channel: .cli)
-            let lost = receipt.events.first(V1.ReadsWithdrawn.self)?.lostWattHours ?? 0
-            let rest = lost == 0 ? "" : "; \(lost) Wh of other readings went with them"
-            signing.report(receipt, "\(part.count.counted("reading")) withdrawn\(rest)")
-        }
+        let receipt = try await withdrawal.submit(rows: rows?.numbers, signer, channel: .cli)
+        let lost = receipt.events.first(V1.ReadsWithdrawn.self)?.lostWattHours ?? 0
+        let rest = lost == 0 ? "" : "; \(lost) Wh of other readings went with them"
+        signing.report(receipt, "\(chosen.count.counted("reading")) withdrawn\(rest)")
     }
 }
 

@@ -5,6 +5,7 @@ import Intake
 import Localization
 import Primitives
 import Screen
+import Workflows
 
 struct ScreenCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
@@ -39,12 +40,15 @@ struct ScreenCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let points: [IrradiancePoint] = try irradiance.flatMap(Self.points)
+        let points: [IrradiancePoint] = try irradiance.flatMap {
+            IrradiancePoint.all(try TableFile.reading($0, IrradianceFile.init).days)
+        }
         var fleet: ScreenedFleet = ScreenedFleet()
         if let devices {
             try fleet.load(devices: devices, owners: owners, readings: readings, reading)
         } else {
-            try await fleet.load(from: member.client)
+            var bar: ProgressBar = ProgressBar("Reading", isShown: true)
+            try await fleet.load(from: member.client) { bar.show(UInt64($0), of: UInt64($1)) }
         }
         let screened: [ScreenedDevice] = fleet.finish()
         var bar: ProgressBar = ProgressBar("Screening", isShown: true)
@@ -56,20 +60,6 @@ struct ScreenCommand: AsyncParsableCommand {
             for result in results { show(result, of: screened[result.device], fleet.names) }
         }
         Output.note(Self.summary(of: results, devices: screened.count))
-    }
-
-    private static func points(in path: String) throws -> [IrradiancePoint] {
-        try TableFile.reading(path, IrradianceFile.init).days
-            .sorted { ($0.key.latitude, $0.key.longitude) < ($1.key.latitude, $1.key.longitude) }
-            .map { place, days in
-                var series: DailySeries = DailySeries()
-                for (day, energy) in days.sorted(by: { $0.key < $1.key }) {
-                    series.add(energy, on: day)
-                }
-                return IrradiancePoint(
-                    position: Position(latitude: place.latitude, longitude: place.longitude),
-                    daily: series)
-            }
     }
 
     /// Questions go to standard error, so that the output has findings only.

@@ -59,6 +59,8 @@ extension PortalURL {
     package static let earnings: PortalURL = PortalURL(page: "earnings")
     package static let cases: PortalURL = PortalURL(page: "cases")
     package static let recalls: PortalURL = PortalURL(page: "recalls")
+    package static let inspections: PortalURL = PortalURL(page: "inspections")
+    package static let screen: PortalURL = PortalURL(page: "screen")
     package static let papers: PortalURL = PortalURL(page: "papers")
     package static let reports: PortalURL = PortalURL(page: "reports")
     package static let abuseReport: PortalURL = PortalURL(page: "report")
@@ -73,6 +75,7 @@ extension PortalURL {
     package static let attachment: Pattern<LogIndex> = Pattern("attachments") { $0.urlText }
     package static let caseThread: Pattern<LogIndex> = Pattern("cases") { $0.urlText }
     package static let recall: Pattern<LogIndex> = Pattern("recalls") { $0.urlText }
+    package static let inspection: Pattern<LogIndex> = Pattern("inspections") { $0.urlText }
     package static let paper: Pattern<LogIndex> = Pattern("papers") { $0.urlText }
     package static let report: Pattern<String> = Pattern("reports") { "\($0)" }
     /// Nil for a new page.

@@ -66,5 +66,8 @@ package enum PortalSchema {
         migrator.registerMigration("18: uploaded readings that wait for an approval") { db in
             try db.execute(sql: "ALTER TABLE job ADD COLUMN waiting INTEGER NOT NULL DEFAULT 0")
         }
+        migrator.registerMigration("19: the screen") { db in
+            for table in screenTables { try db.execute(sql: table) }
+        }
     }
 }

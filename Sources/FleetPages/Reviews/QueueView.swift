@@ -11,6 +11,8 @@ import Workflows
 /// The papers and recalls that await a reviewer, above the held readings.
 struct QueueView {
     let queue: ReviewQueue
+    /// The devices with open findings of the screen.
+    let flagged: Set<DeviceID>
 
     var card: HTML {
         let title: HTML = tr("Devices and recalls")
@@ -18,16 +20,31 @@ struct QueueView {
             .text(tr("Decision")), .text(tr("Owner")), .number("kW"), .number("kWh"),
             .text(tr("Submitted")),
         ]
+        let papers: [ReviewQueue.Papers] = queue.papers.sorted { doubts($0) > doubts($1) }
         let table: HTML = .table(
-            title, columns, queue.recalls.map(row) + queue.papers.map(row), showsCaption: false,
+            title, columns, queue.recalls.map(row) + papers.map(row), showsCaption: false,
             empty: tr("Nothing is pending."))
         let more: HTML = tr(
             "{count} later request follows.", plural: "{count} later requests follow.",
             count: queue.morePapers)
         return .card(
-            title, note: tr("Oldest first"),
-            actions: .linkButton(.papers, tr("All papers")) + .linkButton(.recalls, tr("Recalls")),
-            table + (queue.morePapers > 0 ? .note(more) : .empty))
+            title, note: tr("Those with findings first, and then the oldest"),
+            actions: .linkButton(.papers, tr("All papers")) + .linkButton(.recalls, tr("Recalls"))
+                + .linkButton(.screen, tr("Findings"))
+                + .linkButton(.inspections, tr("Inspections")),
+            findings + table + (queue.morePapers > 0 ? .note(more) : .empty))
+    }
+
+    private var findings: HTML {
+        guard !flagged.isEmpty else { return .empty }
+        let text: HTML = tr(
+            "The screen has findings about {count} device.",
+            plural: "The screen has findings about {count} devices.", count: flagged.count)
+        return .notice(.link(.screen, text), .waiting)
+    }
+
+    private func doubts(_ papers: ReviewQueue.Papers) -> Int {
+        papers.devices.count { flagged.contains($0.id) }
     }
 
     private func row(_ recall: RecallCase) -> [HTML] {
@@ -44,9 +61,12 @@ struct QueueView {
         let label: HTML = tr(
             "Approve {count} device", plural: "Approve {count} devices", count: papers.devices.count
         )
+        let doubtful: HTML = .status(
+            tr("{number} with findings", ["number": doubts(papers)]), .waiting)
         return [
             .cell(
-                .link(.paper(header.number), papers.document.problem.map { HTML($0) } ?? label),
+                .link(.paper(header.number), papers.document.problem.map { HTML($0) } ?? label)
+                    + (doubts(papers) > 0 ? " " + doubtful : .empty),
                 detail: HTML(user: papers.document.fields["subject"] ?? "")),
             HTML(user: queue.names[header.author]), "\(decimal: papers.watts.thousandth)",
             "\(decimal: papers.waitingWattHours.thousandth)", .date(header.time),

@@ -13,6 +13,8 @@ import Wire
 struct ReviewView {
     let model: ReviewModel
     var form: FormState = FormState()
+    /// The screen's, for a reviewer.
+    var reports: [DeviceID: ScreenReport] = [:]
 
     private var review: V1.Review { model.review }
 
@@ -47,9 +49,12 @@ struct ReviewView {
     private var history: HTML {
         guard let (device, months) = model.history else { return .empty }
         let month: CivilMonth? = model.chart?.month.month
-        let item: DecisionView.Item = DecisionView.Item(
+        var item: DecisionView.Item = DecisionView.Item(
             device, months: months, highlighting: month.map { $0.start.rawValue..<$0.end.rawValue })
-        return .card(name(device.id), item.chart + .facts(item.facts))
+        if model.role == .reviewer { item.add(reports[device.id]) }
+        let findings: [HTML] = item.findings.map { .notice($0, .waiting) }
+        return .card(
+            name(device.id), actions: item.verdict, "\(findings)" + item.chart + .facts(item.facts))
     }
 
     func confirmation(releases: Bool, _ values: FormValues) -> PortalAnswer {

@@ -27,7 +27,9 @@ struct ReviewsPage: VisitorPage {
         var view: ReviewListView = ReviewListView(
             model: try await .load(query, visitor, context, summaries), notice: notice)
         if visitor.isReviewer {
-            view.queue = QueueView(queue: try await ReviewQueue(of: business)).card
+            let flagged: Set<DeviceID> = Set(try await flaggedDevices().map(\.device))
+            view.queue =
+                QueueView(queue: try await ReviewQueue(of: business), flagged: flagged).card
         }
         return .page(view.page)
     }
@@ -72,7 +74,11 @@ struct ReviewsPage: VisitorPage {
                 Phrase("No such review"),
                 tr("Choose from <a>the list</a>.", link: .reviews), .notFound)
         }
-        return .page(ReviewView(model: model, form: form).page)
+        var view: ReviewView = ReviewView(model: model, form: form)
+        if model.role == .reviewer, let device = model.history?.device.id {
+            view.reports = try await store.screenReports(of: [device], for: visitor.account)
+        }
+        return .page(view.page)
     }
 
     private func model(of id: String, _ query: FormValues) async throws -> ReviewModel? {

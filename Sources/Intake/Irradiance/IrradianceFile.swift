@@ -9,6 +9,11 @@ package struct IrradianceFile: Sendable {
     package struct Place: Hashable, Sendable {
         package let latitude: Double
         package let longitude: Double
+
+        package init(latitude: Double, longitude: Double) {
+            self.latitude = latitude
+            self.longitude = longitude
+        }
     }
 
     /// One row's sunlight. An hour belongs to the solar day that it lies in.

@@ -2,7 +2,7 @@ import Foundation
 package import Primitives
 package import Wire
 
-/// Applies ordered transactions to a state: the rules, L1 to L54.
+/// Applies ordered transactions to a state: the rules, L1 to L55.
 ///
 /// The machine knows no clock, disk or thread. A transaction is applied whole, with a receipt, or
 /// refused whole, with a reason and no trace (L9).
@@ -138,6 +138,7 @@ package struct BlockExecution {
         case .redeem(let action): try redeem(action, of: account)
         case .recordClaim(let action): try recordClaim(action, of: account)
         case .recall(let action): try recall(action, by: account)
+        case .inspect(let action): try inspect(action, by: account)
         case .retire(let action): try retire(action, of: account)
         case .reserve(let action): try reserve(action, by: account)
         case .answerReservation(let action): try answerReservation(action, of: account)

@@ -82,14 +82,16 @@ extension BlockExecution {
 
     private func checkReaders(of action: ProtoCommitDocument, author: AccountID) throws {
         let readers: [UInt64] = action.readers
+        // Nobody but its author may read an inspection's plan.
+        let fewest: Int = hasRules9 && action.kind == .case ? 0 : 1
         let allowed: ClosedRange<Int> =
-            action.kind == .page ? 0...0 : 1...LedgerLimits.documentReaders
+            action.kind == .page ? 0...0 : fewest...LedgerLimits.documentReaders
         guard allowed.contains(readers.count), !readers.contains(author.rawValue),
             zip(readers, readers.dropFirst()).allSatisfy({ $0 < $1 })
         else {
             throw Refusal(
                 .documentInvalid, "readers",
-                "A page has no readers. Other documents name 1 to "
+                "A page has no readers. Other documents name \(fewest) to "
                     + "\(LedgerLimits.documentReaders) other accounts, ascending.")
         }
         for reader in readers { _ = try requireAccount(AccountID(reader), "readers") }

@@ -40,10 +40,24 @@ extension BlockExecution {
     mutating func withdrawReads(_ action: ProtoWithdrawReads, of id: AccountID) throws {
         try authorise(.metering, for: id)
         guard let transaction else { return }
-        let withdrawal = try withdraw(
-            action.rows, of: LogIndex(action.entry), recorded: transaction.reads,
-            root: transaction.body.readsRoot, owner: id, areReplaced: false)
-        try retire([withdrawal], owner: id)
+        if !action.later.isEmpty { try requireRules(9, "later") }
+        try requireAscending(action.parts.map(\.entry), "later")
+        let taken: [Withdrawal] = try action.parts.map {
+            try withdraw(
+                $0.rows, of: LogIndex($0.entry), recorded: transaction.reads,
+                root: transaction.body.readsRoot, owner: id, areReplaced: false)
+        }
+        try retire(taken, owner: id)
+    }
+
+    private func requireAscending(_ entries: [UInt64], _ field: String) throws {
+        guard (1...LedgerLimits.replacedEntries).contains(entries.count),
+            zip(entries, entries.dropFirst()).allSatisfy({ $0 < $1 })
+        else {
+            throw Refusal(
+                .countInvalid, field, "1 to \(LedgerLimits.replacedEntries) entries, ascending.",
+                limit: UInt64(LedgerLimits.replacedEntries))
+        }
     }
 
     /// The first half of a replacement: withdraws the rows that the transaction's own replace.
@@ -53,14 +67,7 @@ extension BlockExecution {
         -> [ReadWindow]
     {
         try requireRules(7, "replaces")
-        guard (1...LedgerLimits.replacedEntries).contains(action.replaces.count),
-            zip(action.replaces, action.replaces.dropFirst()).allSatisfy({ $0.entry < $1.entry })
-        else {
-            throw Refusal(
-                .countInvalid, "replaces",
-                "1 to \(LedgerLimits.replacedEntries) entries, ascending.",
-                limit: UInt64(LedgerLimits.replacedEntries))
-        }
+        try requireAscending(action.replaces.map(\.entry), "replaces")
         var taken: [Withdrawal] = []
         for (index, replaced) in action.replaces.enumerated() {
             do {

@@ -51,6 +51,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case claim = 53
     case debt = 54
     case recalledSeries = 55
+    case inspection = 56
+    case seedBlock = 57
     case rate = 60
     // Others up to 63 by later rules.
 
@@ -106,6 +108,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .claim: "claim"
         case .debt: "debt"
         case .recalledSeries: "recalled-series"
+        case .inspection: "inspection"
+        case .seedBlock: "seed-block"
         }
     }
 
@@ -116,7 +120,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .rate: 1
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
-            .verification, .offer, .balance, .document, .sale, .recovery, .recall:
+            .verification, .offer, .balance, .document, .sale, .recovery, .recall, .inspection,
+            .seedBlock:
             1
         case .delegation, .device, .deviceMonth, .defaultProject, .series, .yield, .assignment,
             .pending, .doubleVote, .programme, .review, .suspension, .limit, .debt:

@@ -34,6 +34,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case commitDocument = 55
     case reviewDocument = 56
     case replaceTakeoverKey = 57
+    case inspect = 58
     case submitReads = 70
     case submitEvidence = 71
     case attest = 72
@@ -120,6 +121,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .settleSale: .settleSale
             case .recordClaim: .recordClaim
             case .recall: .recall
+            case .inspect: .inspect
             }
     }
 
@@ -144,7 +146,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
         case .suspendDevice, .commitDocument, .reviewDocument, .replaceTakeoverKey, .openSale,
             .settleSale:
             8
-        case .setRate, .recordClaim, .recall: 9
+        case .setRate, .recordClaim, .recall, .inspect: 9
         }
     }
 }

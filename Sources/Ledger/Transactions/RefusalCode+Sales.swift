@@ -15,6 +15,7 @@ extension RefusalCode {
         case .reviewerLimitReached: "The reviewer would approve more than its limit for a year."
         case .approvalMissing: "No approval covers the readings that wait."
         case .recallInvalid: "This account cannot take this step of the recall now."
+        case .inspectionInvalid: "This account cannot take this step of the inspection now."
         case .replacementsOwed: "The producer must first replace recalled D-RECs."
         default: "The new keys' consent is invalid or has expired."
         }

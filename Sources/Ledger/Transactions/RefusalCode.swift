@@ -213,6 +213,7 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case approvalMissing = 812
     case recallInvalid = 813
     case replacementsOwed = 814
+    case inspectionInvalid = 815
 
     /// The case's name, as the interface and the documentation show it.
     package var name: String { String(describing: self) }

@@ -25,6 +25,7 @@ package struct NodeGateway: LedgerGateway {
     let gate: ReadGate
     let shelf: CosignatureShelf
     let audience: ProfileAudience
+    let samples: SampleCache = SampleCache()
     package var documents: (any DocumentGateway)?
     package var market: (any MarketGateway)?
 
@@ -227,9 +228,7 @@ extension NodeGateway {
 
     package func scope(of readings: FalseReadings) async throws -> RecallScope {
         // Too little would be recalled.
-        guard store.base == nil else {
-            throw GatewayError.unavailable("this node lacks the readings before its snapshot")
-        }
+        try requireAllReadings()
         return try await readNow { try $0.scope(of: readings, at: $1) }
     }
 

@@ -23,11 +23,12 @@ export const MESSAGES = {
     52: ["open_project", "OpenProject"], 53: ["assign_devices", "AssignDevices"],
     54: ["replace_meter", "ReplaceMeter"], 55: ["commit_document", "CommitDocument"],
     56: ["review_document", "ReviewDocument"], 57: ["replace_takeover_key", "ReplaceTakeoverKey"],
-    70: ["submit_reads", "SubmitReads"], 71: ["submit_evidence", "SubmitEvidence"],
-    72: ["attest", "Attest"], 73: ["revoke_attestation", "RevokeAttestation"],
-    74: ["issue", "Issue"], 75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"],
-    91: ["trade", "Trade"], 92: ["redeem", "Redeem"], 93: ["retire", "Retire"],
-    94: ["reserve", "Reserve"], 95: ["change_reservation", "ChangeReservation"],
+    58: ["inspect", "Inspect"], 70: ["submit_reads", "SubmitReads"],
+    71: ["submit_evidence", "SubmitEvidence"], 72: ["attest", "Attest"],
+    73: ["revoke_attestation", "RevokeAttestation"], 74: ["issue", "Issue"],
+    75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"], 91: ["trade", "Trade"],
+    92: ["redeem", "Redeem"], 93: ["retire", "Retire"], 94: ["reserve", "Reserve"],
+    95: ["change_reservation", "ChangeReservation"],
     96: ["request_certificates", "RequestCertificates"],
     97: ["anchor_certificates", "AnchorCertificates"],
     98: ["anchor_retirement", "AnchorRetirement"], 99: ["recall", "Recall"],
@@ -229,6 +230,11 @@ export const MESSAGES = {
   ReplaceTakeoverKey: {
     1: ["account", "u64"], 2: ["key", "bytes"], 3: ["allowsRecovery", "bool"],
   },
+  Inspect: {
+    1: ["step", "enum"], 2: ["inspection", "u64"], 3: ["commitment", "bytes"],
+    4: ["document", "u64"], 5: ["deadline", "u64"], 6: ["findings", ["InspectionFinding"]],
+    7: ["plan", "InspectionPlan"], 8: ["secret", "bytes"], 9: ["sample", "InspectionSample"],
+  },
   SubmitReads: {
     1: ["deferMint", "bool"], 2: ["replaces", ["ReplacedReads"]],
     3: ["counters", ["CorrectedCounter"]],
@@ -247,7 +253,7 @@ export const MESSAGES = {
     1: ["verification", "u64"],
   },
   WithdrawReads: {
-    1: ["entry", "u64"], 2: ["rows", "packed32"],
+    1: ["entry", "u64"], 2: ["rows", "packed32"], 3: ["later", ["PlacedRows"]],
   },
   Mint: {
     1: ["evidence", "u64"], 2: ["owner", "u64"],
@@ -333,7 +339,7 @@ export const MESSAGES = {
     32: ["readsWithdrawn", "ReadsWithdrawn"], 33: ["documentCommitted", "DocumentCommitted"],
     34: ["saleChanged", "SaleChanged"], 35: ["documentReviewed", "DocumentReviewed"],
     36: ["suspensionChanged", "SuspensionChanged"], 37: ["recoveryChanged", "RecoveryChanged"],
-    38: ["recallChanged", "RecallChanged"],
+    38: ["recallChanged", "RecallChanged"], 39: ["inspectionChanged", "InspectionChanged"],
   },
   AuthorityValue: {
     1: ["account", "u64"], 2: ["name", "text"], 3: ["voteKey", "bytes"], 4: ["tlsKey", "bytes"],
@@ -407,6 +413,17 @@ export const MESSAGES = {
   DeviceRange: {
     1: ["first", "u64"], 2: ["last", "u64"],
   },
+  InspectionFinding: {
+    1: ["device", "u64"], 2: ["outcome", "enum"], 3: ["supportedWattHours", "u64"],
+    4: ["document", "u64"],
+  },
+  InspectionPlan: {
+    1: ["start", "u64"], 2: ["end", "u64"], 3: ["producer", "u64"], 4: ["ranges", ["Range"]],
+    5: ["draws", "u32"],
+  },
+  InspectionSample: {
+    1: ["frameWattHours", "u64"], 2: ["devices", ["SampledDevice"]],
+  },
   ReplacedReads: {
     1: ["entry", "u64"], 2: ["recorded", "ReadColumns"], 3: ["rows", "packed32"],
   },
@@ -422,6 +439,9 @@ export const MESSAGES = {
   },
   AttestedReads: {
     1: ["verification", "u64"], 2: ["readsRoot", "bytes"],
+  },
+  PlacedRows: {
+    1: ["entry", "u64"], 2: ["rows", "packed32"],
   },
   Range: {
     1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["first", "u64"], 4: ["last", "u64"],
@@ -540,6 +560,12 @@ export const MESSAGES = {
   RecallChanged: {
     1: ["recall", "u64"], 2: ["producer", "u64"], 3: ["step", "enum"], 4: ["ranges", ["Range"]],
     5: ["owed", "u64"],
+  },
+  InspectionChanged: {
+    1: ["inspection", "u64"], 2: ["step", "enum"], 3: ["nextBlock", "bytes"],
+  },
+  SampledDevice: {
+    1: ["device", "u64"], 2: ["draws", "u32"], 3: ["wattHours", "u64"],
   },
   SeriesIssue: {
     1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["offset", "u64"], 4: ["length", "u64"],

@@ -37,7 +37,7 @@ export const SIXTH_FIELDS = {
 /** The same for the ninth version. */
 export const NINTH_FIELDS = {
   Mint: [2], ProjectCreated: [4], ReadsAccepted: [5], EnergyPlaced: [6, 7], ProjectValue: [9],
-  LotValue: [5, 6], DeviceDetails: [15],
+  LotValue: [5, 6], DeviceDetails: [15], WithdrawReads: [3],
 };
 
 export const INITIATIVE = 1n;

@@ -209,7 +209,10 @@ export function withdraws({ action, body }) {
 export function withdrawalOf(entry) {
   const { index, body } = entry;
   const fails = (condition, reason) => need(condition, `entry #${index}: ${reason}`);
-  const signed = body.withdraw_reads ? [{ ...body.withdraw_reads, count: body.readsCount }]
+  const signed = body.withdraw_reads
+    ? [body.withdraw_reads, ...body.withdraw_reads.later].map((one) => ({
+      ...one, count: body.readsCount,
+    }))
     : body.submit_reads.replaces.map((one) => ({
       ...one, count: numbersOf(one.recorded?.device ?? []).length,
     }));

@@ -19,18 +19,7 @@ struct DRECPage: Sendable {
             if case .drecs(let range) = $0 { range } else { nil }
         }
         guard let record = try await gateway.provenance(of: range) else {
-            let project = try await gateway.project(range.series.project)
-            return Notices.notFound(
-                Phrase(verbatim: range.description),
-                hint: project == nil
-                    ? .empty
-                    : .paragraph(
-                        tr(
-                            """
-                            That range goes beyond the certificates issued for that year. See \
-                            {project}.
-                            """,
-                            ["project": HTML.link(range.series.project)])))
+            return try await notFound(range)
         }
         var names = AccountNames(gateway)
         let project = try await gateway.project(range.series.project)
@@ -40,14 +29,19 @@ struct DRECPage: Sendable {
         let evidence = try await EvidenceCards(
             record, grade: project?.value.effectiveGrade ?? .declared, gateway)
         let presented = try await evidence.project()
-        let life = try await Timeline([record]).list(names: &names)
+        let life = try await Timeline([record], recalls: recalls(of: record)).list(names: &names)
+        let inspection: HTML = try await InspectionCard(
+            coverage: gateway.inspections(covering: [range]), record: record
+        ).html(&names)
         let claims = ClaimTable(readings: record.sources.map(\.read), network: gateway.network.hash)
         return Page(
-            title: Phrase(verbatim: range.description),
+            title: Phrase(verbatim: range.description), heading: heading(range, presented),
             body: """
+                \(label(of: record, project, showsID: !presented.isEmpty))\
                 \(HTML.suspensions(record.standing.parts))<p class="lead">\(origin)</p>
                 \(verdict.html(checking: range.description))\(truncation(of: record))\
-                \(evidence.ladder)\(try await evidence.vouchers(&names))\
+                \(evidence.ladder)\
+                \(HTML.split(try await evidence.vouchers(&names), aside: inspection))\
                 <div class="grid">
                 <section class="w7"><h2>\(isOne ? tr("Its history") : tr("Their history"))</h2>
                 \(life.isEmpty ? noHistory : life)\
@@ -67,6 +61,49 @@ struct DRECPage: Sendable {
                 "drec provenance \(range)", "drec provenance \(range) --proof \(range).proof.json",
                 "drec verify \(range).proof.json --genesis genesis.json",
             ])
+    }
+
+    private func notFound(_ range: DRECRange) async throws -> Page {
+        let hint: HTML = tr(
+            "That range goes beyond the certificates issued for that year. See {project}.",
+            ["project": HTML.link(range.series.project)])
+        let hasPool: Bool = try await gateway.project(range.series.project) != nil
+        return Notices.notFound(
+            Phrase(verbatim: range.description), hint: hasPool ? .paragraph(hint) : .empty)
+    }
+
+    /// Without a project the page is headed by the certificates' id.
+    private func heading(_ range: DRECRange, _ project: HTML) -> HTML? {
+        guard !project.isEmpty else { return nil }
+        let energy: String = Words.energy(range.count * WattHours.perDREC)
+        return tr(
+            "{energy} of solar energy from {project}", ["energy": energy, "project": project])
+    }
+
+    /// A grade never changes, so that of faulty D-RECs is shown as past.
+    private func label(of record: ProvenanceRecord, _ project: ProjectRecord?, showsID: Bool)
+        -> HTML
+    {
+        let grade: ProtoGrade = project?.value.effectiveGrade ?? .declared
+        let badge: HTML =
+            record.standing.parts.worst.isFault
+            ? .status(tr("Grade at issue: {grade}", ["grade": HTML(grade.phrase)]), .neutral)
+            : .status(HTML(grade.phrase), grade == .declared ? .neutral : .good)
+        return .row(showsID ? "<span>\(record.range.description)</span> \(badge)" : badge)
+    }
+
+    /// The first recalls that freeze them.
+    private func recalls(of record: ProvenanceRecord) async throws -> [RecallRecord] {
+        let lots: [LotRecord] = record.lots.filter {
+            $0.standing.parts.contains(where: \.isRecalled)
+        }
+        var recalls: [RecallRecord] = []
+        for entry in Set(lots.compactMap(\.recall)).sorted().prefix(Timeline.maximumEvents) {
+            if let recall: RecallRecord = try await gateway.item(entry.rawValue) {
+                recalls.append(recall)
+            }
+        }
+        return recalls
     }
 
     private var noHistory: HTML {
@@ -106,7 +143,7 @@ struct DRECPage: Sendable {
             ),
             (tr("Year"), HTML(String(range.series.vintage))),
             (tr("Project"), presented), (tr("Device"), devices.isEmpty ? .empty : device),
-            (tr("Pool"), HTML.link(range.series.project)), (tr("Owner"), owner),
+            (tr("Pool"), HTML.link(range.series.project)), (tr("Holder"), owner),
             (tr("Grade"), project.map { HTML($0.value.effectiveGrade.phrase) } ?? .empty),
             (tr("Evidence"), try await DRECPage.evidence(record, &names)),
             (tr("Notes"), HTML.lines(HTML.notes(record.standing.parts))),

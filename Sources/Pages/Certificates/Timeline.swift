@@ -20,8 +20,10 @@ struct Timeline {
 
     private let records: [ProvenanceRecord]
     private let events: [Event]
+    private let recalls: [RecallRecord]
 
-    init(_ records: [ProvenanceRecord]) {
+    init(_ records: [ProvenanceRecord], recalls: [RecallRecord] = []) {
+        self.recalls = recalls
         self.records = records
         var events: [Event] = []
         // A cancellation has an item of its own, with the numbers.
@@ -64,6 +66,18 @@ struct Timeline {
             items += try await item(event, &names)
         }
         for lapse in lapses { items += lapse.item }
+        // Recalled D-RECs do not move, so their recall comes last.
+        for recall in recalls {
+            let sentence: HTML = tr(
+                "<b>Recalled</b> by {opener} and {confirmer}",
+                [
+                    "opener": try await names.link(AccountID(recall.value.opener)),
+                    "confirmer": try await names.link(AccountID(recall.value.confirmer)),
+                ])
+            let link: HTML = .link("/recalls/\(recall.entry.rawValue)", HTML(recall.status.phrase))
+            items += HTML.event(
+                .cross, "bad", sentence, link, HTML.date(Timestamp(recall.value.marked)))
+        }
         guard !items.isEmpty else { return .empty }
         return "<ol class=\"life\">\n\(items)</ol>\n"
     }

@@ -71,6 +71,7 @@ package struct PageRoutes: Sendable {
         }
         page("/reservations/{id}", router) { try await ReservationPage(gateway: gateway).page($0) }
         page("/recalls/{id}", router) { try await RecallPage(gateway: gateway).page($0) }
+        page("/inspections/{id}", router) { try await InspectionPage(gateway: gateway).page($0) }
         page("/verifications/{id}", router) { try await EvidencePage(gateway: gateway).page($0) }
         page("/offers/{id}", router) {
             try await OfferPage(gateway: gateway, site: site).page($0)

@@ -54,6 +54,8 @@ struct EventSentences {
         case .energyPlaced(let placed): try await placement(placed.issues) + waiting(after: placed)
         case .energyIssued(let issued): try await placement(issued.issues)
         case .lotsMoved(let moved): try await lots(moved)
+        case .inspectionChanged(let change):
+            .link("/inspections/\(change.inspection)", HTML(change.step.phrase)) + "."
         case .recallChanged(let change):
             .link("/recalls/\(change.recall)", HTML(change.step.phrase))
                 + ": \(grouped: change.ranges.kilowattHours) kWh."

@@ -58,7 +58,9 @@ extension VisitorPage {
             }
             guard checked.values["do"].isEmpty else { return try await refused(again(checked)) }
             if let (question, yes) = procedure.confirmation(of: values, effects: effects) {
-                let harmless: [Procedure] = [.deliver, .accept, .approve, .replace]
+                let harmless: [Procedure] = [
+                    .deliver, .accept, .approve, .replace, .publishInspection,
+                ]
                 return ConfirmationPage.page(
                     question, values, to: path, yes, place: path,
                     isGrave: !harmless.contains(procedure))
@@ -105,6 +107,7 @@ extension Procedure {
             ?? .empty
         return switch self {
         case .approve: effects.map { (.sentences([HTML($0), reason]), tr("Yes, approve")) }
+        case .publishInspection: effects.map { (HTML($0), tr("Yes, publish it")) }
         case .confirmRecall:
             effects.map { (.sentences([HTML($0), reason]), tr("Yes, recall them")) }
         case .reject:

@@ -13,6 +13,8 @@ package struct DecisionView {
         /// Shown at the end of its line.
         package var amount: HTML = .empty
         package var badge: HTML = .empty
+        /// The screen's badge.
+        package var verdict: HTML = .empty
         /// The value of its tick box, which is never ticked in advance; nil if it has none.
         package var tick: (value: String, isOn: Bool)?
         /// Reasons for a closer look, each a sentence.
@@ -62,7 +64,11 @@ package struct DecisionView {
     }
 
     /// The form of a decision, to which the items' tick boxes belong.
-    package static func form(at path: PortalURL, _ fields: HTML, _ buttons: [Button]) -> HTML {
+    ///
+    /// - Parameter isConfirmed: whether a page of confirmation follows.
+    package static func form(
+        at path: PortalURL, _ fields: HTML, _ buttons: [Button], isConfirmed: Bool = true
+    ) -> HTML {
         let all: [HTML] = buttons.map {
             """
             <button class="button\($0.style)" type="submit" name="choice" value="\($0.value)">\
@@ -72,7 +78,7 @@ package struct DecisionView {
         return """
             <form class="fields" id="decision" action="\(path)" method="post">
             \(HTML.everyForm)\(HTML.formNumber)\(fields)<div class="buttons">\(all)</div>\
-            \(HTML.small(tr("You confirm on the next page.")))</form>
+            \(isConfirmed ? HTML.small(tr("You confirm on the next page.")) : .empty)</form>
 
             """
     }
@@ -123,7 +129,7 @@ package struct DecisionView {
         let findings: [HTML] = item.findings.map { "<p class=\"notice waiting\">\($0)</p>" }
         return """
             <li>\(tick ?? .empty)<details\(isOpen ? " open" : "")><summary><span class="grow">\
-            <b>\(item.title)</b>\(HTML.small(item.detail))</span>\(item.badge) \
+            <b>\(item.title)</b>\(HTML.small(item.detail))</span>\(item.verdict) \(item.badge) \
             <span>\(item.amount)</span></summary>
             \(findings)\(item.chart)\(item.facts.isEmpty ? .empty : HTML.facts(item.facts))\
             </details></li>

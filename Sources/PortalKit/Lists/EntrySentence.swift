@@ -134,6 +134,7 @@ package struct EntrySentence {
             return Phrase(
                 "{name} put {amount} kWh into escrow",
                 ["name": name(entry.account), "amount": total(sale.ranges)])
+        case .inspect(let action): return action.step.phrase
         case .recall(let action):
             let ranges: [DRECRange] = entry.events.first(V1.RecallChanged.self)?.ranges ?? []
             return Phrase(
@@ -178,7 +179,7 @@ package struct EntrySentence {
         case .withdrawReads:
             Phrase(
                 "Withdrew {count} reading", plural: "Withdrew {count} readings",
-                count: entry.events.first(V1.ReadsWithdrawn.self)?.count ?? 0)
+                count: entry.events.all(V1.ReadsWithdrawn.self).reduce(0) { $0 + $1.count })
         case .reviewEvidence(let review) where review.verdict == .release:
             Phrase("Released held readings")
         case .reviewEvidence:

@@ -81,7 +81,7 @@ struct FacetIndex {
     /// The leaves that lists are found by; projects before their series, as keys are ordered.
     static let kinds: [StateKind] = [
         .account, .device, .project, .series, .redemption, .retirement, .evidence, .reservation,
-        .verification, .offer, .document, .sale, .recall,
+        .verification, .offer, .document, .sale, .recall, .inspection,
     ]
 
     private let access: ChainAccess
@@ -213,6 +213,15 @@ struct FacetIndex {
                 entry: LogIndex(item), transaction: nil, value: retirement)
             indexed.post(record)
             indexed.count(.retiredByMonth, month(retirement.time), record.count)
+        default: try post(key, value, to: &indexed)
+        }
+        return indexed
+    }
+
+    /// The leaves that are listed, but add to no total.
+    private func post(_ key: StateKey, _ value: Data, to indexed: inout Indexed) throws {
+        let item = key.word0
+        switch key.kind {
         case .evidence:
             let evidence = try access.decode(ProtoEvidenceValue.self, value, key)
             if let record = ReviewRecord(entry: LogIndex(item), value: evidence) {
@@ -232,12 +241,15 @@ struct FacetIndex {
         case .sale:
             let sale = try access.decode(ProtoSaleValue.self, value, key)
             indexed.post(SaleRecord(entry: LogIndex(item), value: sale))
+        case .inspection:
+            let inspection = try access.decode(ProtoInspectionValue.self, value, key)
+            indexed.post(
+                InspectionRecord(entry: LogIndex(item), value: inspection, at: Timestamp(0)))
         case .recall:
             let recall = try access.decode(ProtoRecallValue.self, value, key)
             indexed.post(RecallRecord(entry: LogIndex(item), value: recall, at: Timestamp(0)))
         default: break
         }
-        return indexed
     }
 
     private func month(_ seconds: UInt64) -> UInt64 {

@@ -145,7 +145,8 @@ extension ChainAccess {
             let entry = try proofEntry(index)
             let rows: [UInt32]? =
                 switch entry.body.action {
-                case .withdrawReads(let action): action.rows
+                case .withdrawReads(let action):
+                    action.parts.first { $0.entry == source.rawValue }?.rows
                 case .submitReads(let action):
                     action.replaces.first { $0.entry == source.rawValue }?.rows
                 default: nil

@@ -80,10 +80,15 @@ package struct CasesPage: VisitorPage {
         if let named = DeviceRanges(thread.first.fields["devices"] ?? ""),
             let owner = view.accounts[thread.first.header.author]
         {
-            var model: PapersModel = try await .load(thread, named, client)
+            var model: PapersModel = try await .load(
+                thread, named, flagged: flaggedDevices().map(\.device), client)
             try await model.show(page: Int(form.values["page"]) ?? 1, client)
             let isReviewer: Bool =
                 visitor.isReviewer && view.accounts[visitor.account]?.mayReview(owner) == true
+            if isReviewer {
+                model.reports = try await store.screenReports(
+                    of: model.shown.map(\.id), for: visitor.account)
+            }
             return .page(
                 PapersView(
                     model: model, owner: owner, isReviewer: isReviewer, form: form,
@@ -137,9 +142,12 @@ package struct CasesPage: VisitorPage {
             values.add(chosen.text, as: "devices")
         }
         guard values.filled("note") == nil else { return [:] }
-        if choice == .decline { return ["note": Phrase("Say why you decline.").localized] }
-        let isDoubtful: Bool = try await !PapersModel.load(thread, chosen, client).findings.isEmpty
-        return isDoubtful
+        if choice == .decline || choice == .ticked && values.filled("declineOthers") == "yes" {
+            return ["note": Phrase("Say why you decline.").localized]
+        }
+        let model: PapersModel = try await .load(
+            thread, chosen, flagged: flaggedDevices().map(\.device), client)
+        return model.devices.contains(where: model.isDoubtful)
             ? ["note": Phrase("Say why you approve a doubtful device.").localized] : [:]
     }
 

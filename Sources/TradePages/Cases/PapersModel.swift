@@ -1,5 +1,6 @@
 import Catalogue
 import Client
+import Custody
 import Ledger
 import Localization
 import Markup
@@ -16,6 +17,9 @@ struct PapersModel {
     /// The doubtful ones first, and then the largest.
     var devices: [V1.Device]
     var findings: [DeviceID: [HTML]] = [:]
+    /// The devices with open findings of the screen. Only a reviewer's model has any.
+    var flagged: Set<DeviceID> = []
+    var reports: [DeviceID: ScreenReport] = [:]
     var pageNumber: Int = 1
     var months: [DeviceID: [V1.DeviceMonth]] = [:]
 
@@ -27,14 +31,19 @@ struct PapersModel {
 
     func isApproved(_ device: V1.Device) -> Bool { device.review?.document == thread.number }
 
-    static func load(_ thread: DocumentThread, _ named: DeviceRanges, _ client: NodeClient)
-        async throws -> PapersModel
-    {
+    func isDoubtful(_ device: V1.Device) -> Bool {
+        findings[device.id] != nil || flagged.contains(device.id)
+    }
+
+    static func load(
+        _ thread: DocumentThread, _ named: DeviceRanges, flagged: [DeviceID], _ client: NodeClient
+    ) async throws -> PapersModel {
         let devices: [V1.Device] = try await client.devices(named.devices).values.sorted {
             ($1.capacityWatts, $0.id) < ($0.capacityWatts, $1.id)
         }
         var model: PapersModel = PapersModel(
             thread: thread, declined: thread.declinedDevices, devices: devices)
+        model.flagged = Set(flagged)
         try await model.findLookAlikes(client)
         for device in devices {
             if device.suspension != nil { model.note(tr("It is suspended."), on: device) }
@@ -44,9 +53,7 @@ struct PapersModel {
                     on: device)
             }
         }
-        model.devices =
-            devices.filter { model.findings[$0.id] != nil }
-            + devices.filter { model.findings[$0.id] == nil }
+        model.devices = devices.filter(model.isDoubtful) + devices.filter { !model.isDoubtful($0) }
         return model
     }
 

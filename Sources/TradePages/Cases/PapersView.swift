@@ -74,6 +74,8 @@ struct PapersView {
     private var figures: [HTML] {
         let waiting: UInt64 = model.devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
         let watts: UInt64 = model.devices.reduce(0) { $0 + $1.capacityWatts }
+        let doubtful: Int = model.devices.count(where: model.isDoubtful)
+        let findings: PortalURL = PortalURL.screen.with("owner", owner.id.description)
         let sent: HTML = tr(
             "{part} of {total}",
             ["part": Self.usual.count - missing.count, "total": Self.usual.count])
@@ -82,8 +84,8 @@ struct PapersView {
             .stat(tr("Capacity"), "\(decimal: watts.thousandth)", unit: "kW"),
             .stat(tr("Usual papers sent"), sent),
             .stat(
-                tr("Devices to look at closely"), "\(model.findings.count)",
-                note: tr("Readings are not tested against the weather.")),
+                tr("Devices to look at closely"), "\(doubtful)",
+                note: isReviewer ? .link(findings, tr("Findings")) : .empty),
         ]
     }
 
@@ -98,6 +100,7 @@ struct PapersView {
         if declined.contains(device.id) { item.badge = .status(tr("Declined"), .bad) }
         if model.isApproved(device) { item.badge = .status(tr("Approved"), .good) }
         if isReviewer {
+            item.add(model.reports[device.id])
             let id: String = device.id.description
             item.tick = (id, form.values.all(DecisionView.tickName).contains(id))
         }
@@ -131,9 +134,11 @@ struct PapersView {
 
     private var decision: HTML {
         let approve: ProcedureForm = ProcedureForm(.approve, at: path, form)
+        let warning: HTML = earlyReadings
+        let others: HTML = model.devices.count > 1 ? approve.optional(.declineOthers) : .empty
         let terms: HTML = .folded(
             tr("First day and meters"),
-            isOpen: !earlyReadings.isEmpty || form.values.filled("from") != nil
+            isOpen: !warning.isEmpty || form.values.filled("from") != nil
                 || form.values.filled("meters") != nil,
             approve.optional(.from, .meters))
         let reason: HTML = DecisionView.reason(
@@ -153,7 +158,8 @@ struct PapersView {
         return form.alert("devices") + form.alert("commitment")
             + DecisionView.form(
                 at: path,
-                .hidden("commitment", first.header.commitment.hex) + earlyReadings + terms + reason,
+                .hidden("commitment", first.header.commitment.hex) + warning + terms + others
+                    + reason,
                 buttons)
     }
 

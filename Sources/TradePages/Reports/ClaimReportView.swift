@@ -1,5 +1,6 @@
 import Catalogue
 import Claims
+import Client
 import Custody
 import Localization
 import Markup
@@ -15,6 +16,7 @@ struct ClaimReportView {
 
     let report: ClaimReport
     let warnings: [Phrase]
+    let inspections: ReportInspections
     let forms: ClaimForms
 
     var page: PortalPage {
@@ -40,7 +42,7 @@ struct ClaimReportView {
             "\(warnings.map { HTML.notice(HTML($0), .bad) })",
             "<p class=\"note screen\">\(hint)</p>", summary,
             ClaimFigures.list(report.remarks.map { HTML($0) }), figures.headline,
-            figures.byMarket, figures.emissions, hours, impact, certificates, criteria,
+            figures.byMarket, figures.emissions, hours, impact, certificates, inspected, criteria,
             figures.gaps, footer,
         ]
         return PortalPage(
@@ -191,6 +193,17 @@ struct ClaimReportView {
                     .number(tr("Commissioned")),
                     .number("kWh"),
                 ], rows, showsCaption: false) + ClaimFigures.list(official))
+    }
+
+    private var inspected: HTML {
+        let paragraphs: [HTML] = inspections.paragraphs.map { number, text in
+            .paragraph(
+                HTML(text),
+                number.map { .link("/inspections/\($0.urlText)", tr("Read the findings")) } ?? "")
+        }
+        return .card(
+            tr("Random inspections"), note: tr("As of today. They are not in the auditor’s pack."),
+            "\(paragraphs)")
     }
 
     private var criteria: HTML {

@@ -34,10 +34,16 @@ struct ClaimsPage: VisitorPage {
         if stage == .reported || form.values["show"] == "report",
             let report: ClaimReport = try claim.folder.load(ReportFiles.report)
         {
+            let redeemed: [V1.Redemption] = try await report.redemptions(
+                of: visitor.account, client)
             let warnings: [Phrase] =
-                try await replacement(of: report) + suspension(in: report)
+                try await replacement(of: report) + suspension(in: report, redeemed)
                 + claim.folder.reportWarnings()
-            return .page(ClaimReportView(report: report, warnings: warnings, forms: forms).page)
+            return .page(
+                ClaimReportView(
+                    report: report, warnings: warnings,
+                    inspections: try await ReportInspections(redeemed, client), forms: forms
+                ).page)
         }
         return .page(ClaimPlanView(stage: stage, plan: try claim.plan(), forms: forms).page)
     }
@@ -76,11 +82,7 @@ struct ClaimsPage: VisitorPage {
     }
 
     /// A warning if a recall or a suspension has hit energy of the report since it was made.
-    private func suspension(in report: ClaimReport) async throws -> [Phrase] {
-        let counted: Set<UInt64> = Set(report.redemptions.map(\.entry))
-        let redemptions: [V1.Redemption] = try await client.all(
-            .redemptions(account: visitor.account, beneficiary: report.beneficiary)
-        ).filter { counted.contains($0.entry.rawValue) }
+    private func suspension(in report: ClaimReport, _ redemptions: [V1.Redemption]) -> [Phrase] {
         let faulty: UInt64 = redemptions.flatMap(\.parts).faults.kilowattHours
         let leftOut: UInt64 = UInt64(clamping: report.leftOut) / WattHours.perDREC
         let recalled: UInt64 = min(

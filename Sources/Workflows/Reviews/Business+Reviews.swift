@@ -24,10 +24,11 @@ extension Business {
         if !review.revoke { review.commitment = Data((seen ?? header.commitment).bytes) }
         let terms: ApprovalTerms = ApprovalTerms(&input)
         let chosen: DeviceRanges? = input.devices()
-        let note: String = input.words(.note)
+        let declined: DeviceRanges? = try await declinedBeside(&input, in: header)
+        let note: String = input.words(.note, isRequired: declined != nil)
         try input.invalid.check()
-        let reason: AnyAction? =
-            note.isEmpty ? nil : try await reply(["note": note], [], to: number)
+        let fields: [String: String] = ["note": note, "declined": declined?.text ?? ""]
+        let reason: AnyAction? = note.isEmpty ? nil : try await reply(fields, [], to: number)
         let approval: Phrase =
             chosen.map { Phrase("Approved: {devices}.", ["devices": $0.text]) }
             ?? Phrase("The papers are approved.")
@@ -46,7 +47,22 @@ extension Business {
             try await submit(.reviewDocument(review))
         }
         if let reason { try await submit(reason) }
+        if let declined {
+            sentences.append(Phrase("Declined: {devices}.", ["devices": declined.text]))
+        }
         return Outcome(number: number, message: Phrase(sentences: sentences))
+    }
+
+    /// The unapproved devices that an approval of the others declines; nil if there are none.
+    private func declinedBeside(_ input: inout RequestReader, in papers: V1.DocumentHeader)
+        async throws -> DeviceRanges?
+    {
+        guard input.flag(.declineOthers) == true, input.flag(.revoke) != true,
+            papers.kind == .evidence, let chosen = input.devices()
+        else { return nil }
+        let others: [V1.Device] = try await devices(of: papers, among: nil, revokes: false)
+            .filter { !chosen.contains($0.id) && $0.review?.document != papers.number }
+        return others.isEmpty ? nil : DeviceRanges(others.map(\.id))
     }
 
     /// Declining papers changes nothing on the ledger: their energy goes on waiting.
@@ -160,9 +176,12 @@ extension Business {
             "{energy} kWh precede the first day, and go on waiting.",
             ["energy": PhraseValue.number((waiting - covered).thousandth)])
         let publicity: Phrase = Phrase("An approval is public and names your company.")
+        let decline: Phrase? = try await declinedBeside(&input, in: header).map {
+            Phrase("You decline {devices}.", ["devices": $0.text])
+        }
         return Phrase(
             sentences: [approval] + (covered > 0 ? [issue] : []) + (covered < waiting ? [rest] : [])
-                + [publicity])
+                + [publicity, decline].compactMap(\.self))
     }
 
     /// Issues the rows that the approval covers. The ledger lists what is left, so an interrupted

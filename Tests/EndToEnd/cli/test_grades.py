@@ -128,6 +128,19 @@ class GradeTests(ClaimNetwork):
         self.drec("recall", "confirm", self.open_recall(other), "--yes", *self.operator)
         self.assertIn(warning, self.network.get(f"/pages/{page}")[1].decode())
 
+    def test_rows_that_two_entries_issued_are_withdrawn_together_or_not_at_all(self):
+        roof = self.plant("roof", "--capacity-kw", "250")
+        self.submit_days("roof", 1, [600_000] * 3)
+        entry = str(self.get(f"/v1/devices/{roof}/reads")["items"][0]["entry"])
+        self.drec(*self.approving(roof))
+        declared, reviewed = (f"DREC{self.series()[grade]['id']}" for grade in ("declared", "reviewed"))
+        self.drec("transfer", f"{reviewed}-1200", "--to", self.buyer[3], "--yes", *self.owner)
+        self.drec("readings", "withdraw", entry, "--yes", *self.owner, code=REFUSED)
+        self.assertEqual(self.available(self.owner), 1799)
+        self.drec("readings", "withdraw", entry, "--rows", "0-1", "--yes", *self.owner)
+        self.assertEqual([self.proved(one)[1] for one in (f"{declared}-600", f"{reviewed}-600", f"{reviewed}-601")],
+                         ["withdrawn", "withdrawn", "available"])
+
     def test_the_next_file_issues_what_waited_for_a_suspended_reviewer(self):
         self.auditor = self.account("auditor")
         self.drec(*self.approving(self.plant("roof", "--capacity-kw", "250")))

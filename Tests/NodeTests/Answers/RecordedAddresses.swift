@@ -31,6 +31,7 @@ enum RecordedAddresses {
         "/v1/pages/{id}/photo": ["75"], "/v1/accounts/{id}/supply": ["A2"],
         "/v1/reservations/{id}/deliveries": ["35"],
         "/v1/recalls/{id}": ["94"], "/v1/recalls/{id}/holders": ["94"],
+        "/v1/inspections/{id}": ["98"], "/v1/inspections/{id}/visits": ["98"],
         "/log/tile/**": ["0/000.p/1", "entries/000.p/1"],
         "/log/entry/**": ["000.transaction", "000.receipt"],
     ]

@@ -60,6 +60,7 @@ struct RecordedHistory {
         try useRules9()
         try restateClaim()
         try recall()
+        try inspect()
     }
 
     /// The time of the next block, in seconds.

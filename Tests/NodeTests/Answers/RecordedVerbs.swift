@@ -32,6 +32,7 @@ enum RecordedVerbs {
         "authority joins": [], "block list": [], "account delegation list A2": [],
         "document list": ["party=A2", "author=A3", "kind=case", "thread=75", "starts=request"],
         "recall list": ["producer=A2"],
+        "inspection list": ["inspector=A6"],
         "sale escrows": ["seller=A2", "buyer=A3", "status=delivered"],
     ]
 

@@ -29,6 +29,9 @@ struct Story: Sendable {
     static let winter = Plant.roof.midnight(month: 12, day: 23).startOfDay + World.morning
     static let hindsight = Plant.roof.midnight(month: 24, day: 23).startOfDay + World.morning
 
+    /// A story with fraud is inspected after so many steps.
+    private static let stepOfInspection = 12
+
     /// The actions of rules 8.
     private static let business: [Action] = [
         .publishPage, .requestSale, .negotiate, .openSale, .misuseEscrow, .settleDishonestly,
@@ -143,6 +146,7 @@ struct Story: Sendable {
         } else {
             try improvise(in: world)
         }
+        try world.publishInspection()
         world.dice = SmallRandom(seed: seed)
         // No proof shows energy that rules 6 allowed to be claimed twice.
         let hasReports = rules > 6 && !seed.isMultiple(of: 2)
@@ -183,7 +187,11 @@ struct Story: Sendable {
         world.dice = SmallRandom(seed: step.seed)
         let isAccepted = try step.action.perform(in: world)
         if isAccepted { world.report.accepted.insert(step.action) }
-        if world.report.transcript.count > lines { world.report.steps.append(step) }
+        guard world.report.transcript.count > lines else { return isAccepted }
+        world.report.steps.append(step)
+        if hasFraud, world.report.steps.count == Self.stepOfInspection {
+            try world.drawInspection()
+        }
         return isAccepted
     }
 }

@@ -11,6 +11,8 @@ enum Invariant: CaseIterable, Sendable {
     case evidence
     /// Two reviewers freeze false energy where it is, and each holder is owed as much.
     case recalls
+    /// A sample is drawn from the energy that was issued, and never changes.
+    case inspections
     /// After any refusal, gap or suspension all true energy can still be recorded.
     case completeness
     /// Serials and redemptions take no more than a reading has, and rest on energy that is either

@@ -99,6 +99,8 @@ final class World {
     var shells: [String] = []
     /// The recalls that a fit second reviewer has set out to confirm.
     var secondedRecalls: Set<Int> = []
+    /// The inspection of a story with fraud, as its inspector first saw it.
+    var inspection: (entry: Int, sample: [DrawnDevice])?
     /// The kW that each reviewer has approved, by year and device.
     var approvedKilowatts: [String: [String: Int]] = [:]
     var everRecorded: Set<Row> = []

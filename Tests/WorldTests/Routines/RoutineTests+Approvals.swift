@@ -101,6 +101,23 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a refused withdrawal leaves all rows, whichever entries issued them`() async throws
+    {
+        try await TestMember.run { member in
+            try await member.requireApprovals()
+            _ = try await member.submit(lastDays: 4)
+            let entry = try await member.numbers("entry", in: "/v1/devices/D1/reads")[0]
+            try await member.drec(
+                "review approve \(try await member.sendPapers()) --from \(member.ago(2))",
+                as: .auditor)
+            try await member.drec("readings withdraw \(entry) --rows 3 --yes", as: .owner)
+            await #expect(throws: (any Error).self) {
+                try await member.drec("readings withdraw \(entry) --yes", as: .owner)
+            }
+            #expect(try await member.readings(of: "D1").count == 3)
+        }
+    }
+
     @Test func `a reviewer approves in the portal, and the buyer of a reservation gets the energy`()
         async throws
     {

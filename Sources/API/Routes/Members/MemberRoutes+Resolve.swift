@@ -81,6 +81,7 @@ extension MemberRoutes {
         }
         addReadings(to: &table)
         addMonths(to: &table)
+        addSamples(to: &table)
     }
 
     private func addReadings(to table: inout RouteTable) {

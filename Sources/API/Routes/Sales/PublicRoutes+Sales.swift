@@ -37,6 +37,7 @@ extension PublicRoutes {
         }
         addMarket(to: &table)
         addRecalls(to: &table)
+        addInspections(to: &table)
     }
 
     private func addMarket(to table: inout RouteTable) {

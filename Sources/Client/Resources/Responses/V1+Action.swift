@@ -60,6 +60,7 @@ extension V1 {
         case openSale(OpenSale)
         case settleSale(SettleSale)
         case recall(RecallAction)
+        case inspect(Inspect)
         /// An action of a later version.
         case unknown(name: String)
     }
@@ -128,6 +129,7 @@ extension V1.Action {
         case .replaceTakeoverKey: self = .replaceTakeoverKey(try .init(from: decoder))
         case .openSale: self = .openSale(try .init(from: decoder))
         case .settleSale: self = .settleSale(try .init(from: decoder))
+        case .inspect: self = .inspect(try .init(from: decoder))
         case .recall: self = .recall(try .init(from: decoder))
         case nil: self = .unknown(name: name)
         }
@@ -192,6 +194,7 @@ extension V1.Action {
         case .replaceTakeoverKey: .replaceTakeoverKey
         case .openSale: .openSale
         case .settleSale: .settleSale
+        case .inspect: .inspect
         case .recall: .recall
         case .unknown: nil
         }

@@ -70,6 +70,7 @@ extension EventName {
         case .documentReviewed: V1.DocumentReviewed.self
         case .suspensionChanged: V1.SuspensionChanged.self
         case .recoveryChanged: V1.RecoveryChanged.self
+        case .inspectionChanged: V1.InspectionChanged.self
         case .recallChanged: V1.RecallChanged.self
         }
     }

@@ -5,66 +5,13 @@ import Ledger
 import Primitives
 import Screen
 import Wire
+import Workflows
 
-/// Collects the devices and readings that `drec screen` checks, from a node or from files.
-struct ScreenedFleet {
+/// Reads the files of a fleet that need not be imported yet.
+extension ScreenedFleet {
     private static let batchSize: Int = 10_000
-    /// The devices whose whole history is in memory at once.
-    private static let devicesPerRequest: Int = 100
     /// The years 2000 to 2099. A mistyped year would otherwise cost a series of centuries.
     private static let plausibleTimes: Range<UInt64> = 946_684_800..<4_102_444_800
-
-    private(set) var names: [String] = []
-    private var devices: [DeviceReadings] = []
-
-    mutating func finish() -> [ScreenedDevice] { devices.indices.map { devices[$0].finish() } }
-
-    private mutating func add(_ name: String, _ details: ProtoDeviceDetails, owner: Int) {
-        let watts: UInt64 = details.panelWatts > 0 ? details.panelWatts : details.capacityWatts
-        let facts: ScreenedDevice.Facts = ScreenedDevice.Facts(
-            position: Position(
-                latitude: Double(details.latitudeE2) / 100,
-                longitude: Double(details.longitudeE2) / 100),
-            kilowatts: Double(max(watts, 1)) / 1_000,
-            isOnGrid: [.captive, .exportAllowed].contains(details.grid), owner: owner)
-        names.append(name)
-        devices.append(DeviceReadings(facts))
-    }
-
-    // MARK: A node
-
-    mutating func load(from client: NodeClient) async throws {
-        var ids: [DeviceID] = []
-        try await client.forEach(.devices()) { device in
-            guard var details = device.details, device.readCount > 0 else { return true }
-            details.panelWatts = device.panelWatts ?? 0
-            details.grid = device.gridConnection
-            add(
-                device.id.description, details,
-                owner: Int(truncatingIfNeeded: device.owner.rawValue))
-            ids.append(device.id)
-            return true
-        }
-        var bar: ProgressBar = ProgressBar("Reading", isShown: true)
-        for batch in Array(ids.indices).batched(upTo: Self.devicesPerRequest) {
-            let periods: [DevicePeriod] = batch.map {
-                DevicePeriod(ids[$0], from: Timestamp(0), to: .maximum)
-            }
-            guard let found = try await client.resolve(periods) else {
-                throw ClientFailure.failed(
-                    "--member must be the member port of a node from 0.7.0 on.")
-            }
-            for (index, readings) in zip(batch, found) {
-                for row in readings.reversed().map(\.row) {
-                    devices[index].add(
-                        wattHours: row.energy.rawValue, in: row.start.rawValue..<row.end.rawValue)
-                }
-                bar.show(UInt64(index + 1), of: UInt64(ids.count))
-            }
-        }
-    }
-
-    // MARK: Files
 
     /// Rows that cannot be used are counted, and the others are screened all the same.
     private struct SkippedRows {
@@ -152,7 +99,7 @@ struct ScreenedFleet {
         var bar: ProgressBar = ProgressBar("Reading", isShown: true)
         defer { bar.finish() }
         var previous: [(end: UInt64, wattHours: UInt64)?] = Array(
-            repeating: nil, count: devices.count)
+            repeating: nil, count: names.count)
         var used: Int = 0
         while let batch = try rows.nextBatch() {
             for item in batch {
@@ -186,6 +133,6 @@ struct ScreenedFleet {
         guard let start = read.start?.rawValue ?? previous?.end, start < read.end.rawValue,
             value >= counted
         else { return }
-        devices[index].add(wattHours: value - counted, in: start..<read.end.rawValue)
+        add(wattHours: value - counted, in: start..<read.end.rawValue, to: index)
     }
 }
