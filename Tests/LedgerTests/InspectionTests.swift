@@ -53,6 +53,7 @@ struct InspectionTests {
             Sample.reveal(plan, of: draw, wattHours: 300_000, secret: otherSecret),
             Sample.reveal(Sample.plan(draws: 60), of: draw, wattHours: 300_000),
             Sample.reveal(plan, of: draw, wattHours: 0),
+            Sample.reveal(plan, of: draw, device: 99, wattHours: 300_000),
         ] {
             try ledger.expect(.inspectionInvalid, wrong, by: .auditor)
         }
@@ -93,5 +94,17 @@ struct InspectionTests {
         try ledger.expect(
             .reviewerNotIndependent, Sample.finding(.confirmed, of: [1], in: inspection),
             by: .initiative)
+    }
+
+    @Test("A sample of one producer's energy has only its devices")
+    mutating func otherProducer() throws {
+        var plan = plan
+        plan.producer = 4
+        let inspection = try ledger.perform(
+            Sample.draw(plan, note: note, until: ledger.now.rawValue + 1), by: .auditor)
+        for _ in 0..<3 { try ledger.seal() }
+        let refusal = try ledger.expect(
+            .inspectionInvalid, Sample.reveal(plan, of: inspection, wattHours: 1), by: .auditor)
+        #expect(refusal?.field == "sample")
     }
 }

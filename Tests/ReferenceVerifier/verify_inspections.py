@@ -127,7 +127,8 @@ def upper_bound(mean: float, draws: int) -> float:
 def false_share(finding: dict | None, claimed: int) -> float:
     if finding is None or finding["outcome"] in ("missing", "unreachable"):
         return 1.0
-    return 0.0 if finding["outcome"] == "confirmed" else max(0.0, 1 - finding["supportedWattHours"] / claimed)
+    # JSON has very large numbers as text.
+    return 0.0 if finding["outcome"] == "confirmed" else max(0.0, 1 - int(finding["supportedWattHours"]) / claimed)
 
 
 def check(archive: pathlib.Path, draw: int, steps: list[dict], next_block: bytes) -> dict:

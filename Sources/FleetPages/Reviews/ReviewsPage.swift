@@ -75,8 +75,8 @@ struct ReviewsPage: VisitorPage {
                 tr("Choose from <a>the list</a>.", link: .reviews), .notFound)
         }
         var view: ReviewView = ReviewView(model: model, form: form)
-        if model.role == .reviewer, let device = model.history?.device.id {
-            view.reports = try await store.screenReports(of: [device], for: visitor.account)
+        if let device = model.history?.device {
+            view.reports = try await screenReports(of: [device])
         }
         return .page(view.page)
     }

@@ -143,14 +143,7 @@ extension BlockExecution {
         guard action.plan.isValid else {
             throw Refusal(.inspectionInvalid, "plan", "Its period, scope or draws are invalid.")
         }
-        let devices: [ProtoSampledDevice] = action.sample.devices
-        guard action.sample.frameWattHours > 0,
-            devices.allSatisfy({ $0.draws > 0 && $0.wattHours > 0 }),
-            devices.reduce(0, { $0 + UInt64($1.draws) }) == UInt64(action.plan.draws),
-            zip(devices, devices.dropFirst()).allSatisfy({ $0.device < $1.device })
-        else {
-            throw Refusal(.inspectionInvalid, "sample", "It must have the plan's draws, ascending.")
-        }
+        try check(action.sample, of: action.plan)
         let key: StateKey = .seedBlock(value.height + 1)
         guard let block = try state.message(ProtoSeedBlockValue.self, for: key)?.hash,
             block != Self.unknownBlock
@@ -160,5 +153,24 @@ extension BlockExecution {
         value.sample = action.sample
         value.seed = Data(ProtoInspectionPlan.seed(secret: secret, nextBlock: Array(block)).bytes)
         return block
+    }
+
+    /// The state has no readings, so only verifiers can tell whether the seed draws this sample.
+    private func check(_ sample: ProtoInspectionSample, of plan: ProtoInspectionPlan) throws {
+        let devices: [ProtoSampledDevice] = sample.devices
+        guard sample.frameWattHours > 0,
+            devices.allSatisfy({ $0.draws > 0 && $0.wattHours > 0 }),
+            devices.reduce(0, { $0 + UInt64($1.draws) }) == UInt64(plan.draws),
+            zip(devices, devices.dropFirst()).allSatisfy({ $0.device < $1.device })
+        else {
+            throw Refusal(.inspectionInvalid, "sample", "It must have the plan's draws, ascending.")
+        }
+        for drawn in devices {
+            guard let device = try state.lastRevision(of: DeviceID(drawn.device))?.value,
+                plan.producer == 0 || device.owner == plan.producer
+            else {
+                throw Refusal(.inspectionInvalid, "sample", "D\(drawn.device) is not in the scope.")
+            }
+        }
     }
 }

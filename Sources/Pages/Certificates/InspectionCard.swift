@@ -45,6 +45,7 @@ struct InspectionCard {
             "It covers {part} of the {total} here.",
             ["part": Words.energy(part.wattHours), "total": Words.energy(all)])
         let own: Set<UInt64> = Set(record.devices.map(\.rawValue))
+            .intersection(part.inspection.value.sample.devices.map(\.device))
         let visits: [HTML] = part.inspection.value.findings.filter { own.contains($0.device) }
             .sorted { $0.outcome.rawValue > $1.outcome.rawValue }.prefix(3).map {
                 tr(

@@ -1,5 +1,5 @@
-import Client
-import Custody
+package import Client
+package import Custody
 package import Primitives
 import Workflows
 
@@ -15,5 +15,19 @@ extension VisitorPage {
             all.map(\.owner) + [visitor.account])
         guard let own = accounts[visitor.account] else { return [] }
         return all.filter { accounts[$0.owner].map(own.mayReview) == true }
+    }
+
+    /// The screen's reports, for those of the devices whose owners the user may review.
+    package func screenReports(of devices: [V1.Device]) async throws -> [DeviceID: ScreenReport] {
+        guard visitor.isReviewer else { return [:] }
+        let reports: [DeviceID: ScreenReport] = try await store.screenReports(
+            of: devices.map(\.id), for: visitor.account)
+        guard !reports.isEmpty else { return [:] }
+        let accounts: [AccountID: V1.Account] = try await client.accounts(
+            devices.map(\.owner) + [visitor.account])
+        guard let own = accounts[visitor.account] else { return [:] }
+        let allowed: Set<DeviceID> = Set(
+            devices.filter { accounts[$0.owner].map(own.mayReview) == true }.map(\.id))
+        return reports.filter { allowed.contains($0.key) }
     }
 }

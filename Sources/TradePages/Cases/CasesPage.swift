@@ -85,10 +85,7 @@ package struct CasesPage: VisitorPage {
             try await model.show(page: Int(form.values["page"]) ?? 1, client)
             let isReviewer: Bool =
                 visitor.isReviewer && view.accounts[visitor.account]?.mayReview(owner) == true
-            if isReviewer {
-                model.reports = try await store.screenReports(
-                    of: model.shown.map(\.id), for: visitor.account)
-            }
+            model.reports = try await screenReports(of: Array(model.shown))
             return .page(
                 PapersView(
                     model: model, owner: owner, isReviewer: isReviewer, form: form,

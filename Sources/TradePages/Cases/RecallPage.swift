@@ -53,12 +53,7 @@ struct RecallPage: VisitorPage {
         let months: [DeviceID: [V1.DeviceMonth]] = try await client.latestMonths(
             of: Array(devices.keys))
         view.devices = devices.values.sorted { $0.id < $1.id }.map { ($0, months[$0.id] ?? []) }
-        if visitor.isReviewer, let own = view.accounts[visitor.account],
-            view.accounts[recall.first.producer].map(own.mayReview) == true
-        {
-            view.reports = try await store.screenReports(
-                of: Array(devices.keys), for: visitor.account)
-        }
+        view.reports = try await screenReports(of: Array(devices.values))
         do {
             view.thread = try await business.thread(recall.first.document)
         } catch is UnreadableDocument {

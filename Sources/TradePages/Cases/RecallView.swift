@@ -19,8 +19,8 @@ struct RecallView {
     let visitor: Visitor
     let form: FormState
     var devices: [(device: V1.Device, months: [V1.DeviceMonth])] = []
-    /// The screen's; nil unless the user is an independent reviewer.
-    var reports: [DeviceID: ScreenReport]?
+    /// The screen's, for an independent reviewer.
+    var reports: [DeviceID: ScreenReport] = [:]
     /// Its case, if the user can read it.
     var thread: DocumentThread?
 
@@ -57,7 +57,7 @@ struct RecallView {
         view.items = devices.map { device, months in
             var item: DecisionView.Item = DecisionView.Item(
                 device, months: months, highlighting: recall.readings.period)
-            if let reports { item.add(reports[device.id]) }
+            if let report = reports[device.id] { item.add(report) }
             if device.suspension != nil { item.badge = .status(tr("Suspended"), .bad) }
             return item
         }

@@ -180,6 +180,12 @@ extension Business {
         }
         let device: V1.Device = try await client.get(.device(DeviceID(finding.device)))
         try await independent(of: device.owner, inspector())
+        // A correction without new evidence keeps the old, unless that was erased.
+        if let old = inspection.visits.first(where: { $0.drawn.device == device.id })?.finding?
+            .document, try await !header(old).withdrawn
+        {
+            finding.document = old.rawValue + 1
+        }
         if !note.isEmpty || !files.isEmpty {
             let subject: Phrase = Phrase("Inspection of {id}", ["id": device.id.description])
             let fields: [String: String] = [
