@@ -20,7 +20,7 @@ struct RulesNumberTests {
         5: [114],
         6: [115],
         8: [29, 55, 56, 57, 116, 117],
-        9: [30, 99, 100],
+        9: [30, 58, 99, 100],
     ]
 
     @Test("An action is refused until its rules are in force", arguments: ActionName.allCases)

@@ -57,6 +57,7 @@ struct OverviewPage: VisitorPage {
     func page(_ query: FormValues) async throws -> PortalAnswer {
         var model = try await accounts(query, at: context.clock.now)
         model.hasUnprintedSheet = visitor.sheet != nil && !visitor.isClient
+        if visitor.isReviewer || visitor.isInitiative { model.duties += [.recallsToDecide] }
         if visitor.isAttestor { model.duties += [.verificationsToAttest, .attestationsGiven] }
         if visitor.isReviewer { model.duties += [.reviewsToDecide, .papersToReview] }
         if visitor.isRegistry { model.duties += [.registryRequests, .certificatesToRetire] }

@@ -141,6 +141,20 @@ class GradeTests(ClaimNetwork):
         self.assertEqual([self.proved(one)[1] for one in (f"{declared}-600", f"{reviewed}-600", f"{reviewed}-601")],
                          ["withdrawn", "withdrawn", "available"])
 
+    def test_a_delivered_sale_and_its_certificates_show_a_later_recall(self):
+        roof = self.plant("roof")
+        self.submit_days("roof", 1, [20_000])
+        sale = str(self.json("sale", "request", "--seller", self.owner[3], "--kilowatt-hours", "5", "--price", "20",
+                             "--currency", "EUR", "--billing", "Kiel", *self.buyer)["number"])
+        self.drec("sale", "accept", sale, "--invoice-number", "1", "--address", "Kisumu", "--bank", "KCB", *self.owner)
+        self.drec("sale", "deliver", sale, *self.owner)
+        self.assertEqual(self.json("sale", "show", sale, *self.buyer)["warnings"], [])
+        self.drec("recall", "confirm", self.open_recall(roof), "--yes", *self.operator)
+        [warning] = self.json("sale", "show", sale, *self.buyer)["warnings"]
+        self.assertIn("recalled", warning.lower())
+        page = self.network.get(f"/drecs/DREC{self.series()['declared']['id']}-1")[1].decode()
+        self.assertIn("<b>Recalled</b> by", page)
+
     def test_the_next_file_issues_what_waited_for_a_suspended_reviewer(self):
         self.auditor = self.account("auditor")
         self.drec(*self.approving(self.plant("roof", "--capacity-kw", "250")))

@@ -50,6 +50,7 @@ class RecallWalkTests(PortalWalk):
             self.assertIn("Awaiting a second reviewer", page.inner_text("main"))
 
             self.enter(page, f"sam{mark}", confirmer)
+            self.assertIn("1 recall is awaiting your decision", page.inner_text("main"))
             self.menu(page, "Reviews")
             page.click("tbody a:has-text('Recall ')")
             self.assertIn("The meter was elsewhere", page.inner_text("main"))

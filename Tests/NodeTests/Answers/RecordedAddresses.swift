@@ -64,6 +64,7 @@ enum RecordedAddresses {
         "starts": "request", "claimant": "other", "/v1/documents kind": "case",
         "/v1/sales status": "delivered", "/v1/threads ids": "75,79",
         "producer": "A2", "devices": "D1", "start": "0", "end": "1700000000", "document": "93",
+        "inspector": "A6", "ranges": "DREC101-2021-1..30",
     ]
 
     /// Not about the ledger, or asked in another way.
