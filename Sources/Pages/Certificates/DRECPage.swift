@@ -29,15 +29,16 @@ struct DRECPage: Sendable {
         let evidence = try await EvidenceCards(
             record, grade: project?.value.effectiveGrade ?? .declared, gateway)
         let presented = try await evidence.project()
+        let heading: HTML? = heading(of: record, presented)
         let life = try await Timeline([record], recalls: recalls(of: record)).list(names: &names)
         let inspection: HTML = try await InspectionCard(
             coverage: gateway.inspections(covering: [range]), record: record
         ).html(&names)
         let claims = ClaimTable(readings: record.sources.map(\.read), network: gateway.network.hash)
         return Page(
-            title: Phrase(verbatim: range.description), heading: heading(range, presented),
+            title: Phrase(verbatim: range.description), heading: heading,
             body: """
-                \(label(of: record, project, showsID: !presented.isEmpty))\
+                \(label(of: record, project, showsID: heading != nil))\
                 \(HTML.suspensions(record.standing.parts))<p class="lead">\(origin)</p>
                 \(verdict.html(checking: range.description))\(truncation(of: record))\
                 \(evidence.ladder)\
@@ -72,10 +73,10 @@ struct DRECPage: Sendable {
             Phrase(verbatim: range.description), hint: hasPool ? .paragraph(hint) : .empty)
     }
 
-    /// Without a project the page is headed by the certificates' id.
-    private func heading(_ range: DRECRange, _ project: HTML) -> HTML? {
-        guard !project.isEmpty else { return nil }
-        let energy: String = Words.energy(range.count * WattHours.perDREC)
+    /// Without a project, or if the energy is in question, the certificates' id is the heading.
+    private func heading(of record: ProvenanceRecord, _ project: HTML) -> HTML? {
+        guard !project.isEmpty, !record.standing.parts.worst.isFault else { return nil }
+        let energy: String = Words.energy(record.range.count * WattHours.perDREC)
         return tr(
             "{energy} of solar energy from {project}", ["energy": energy, "project": project])
     }

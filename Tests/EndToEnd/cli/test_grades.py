@@ -153,7 +153,7 @@ class GradeTests(ClaimNetwork):
         [warning] = self.json("sale", "show", sale, *self.buyer)["warnings"]
         self.assertIn("recalled", warning.lower())
         page = self.network.get(f"/drecs/DREC{self.series()['declared']['id']}-1")[1].decode()
-        self.assertIn("<b>Recalled</b> by", page)
+        self.assertIn("<strong>Recalled</strong> by", page)
 
     def test_the_next_file_issues_what_waited_for_a_suspended_reviewer(self):
         self.auditor = self.account("auditor")
