@@ -53,6 +53,8 @@ struct InspectionCommand: AsyncParsableCommand {
 
         private func show(_ visit: Inspection.Visit, of device: V1.Device) {
             let outcome: String? = visit.finding.map { "\($0.outcome)" }
+            let supported: UInt64? =
+                visit.finding?.outcome == .smaller ? visit.finding?.supportedWattHours : nil
             let json: CanonicalJSON = [
                 "device": .string("\(device.id)"), "owner": .string("\(device.owner)"),
                 "latitudeHundredths": .integer(Int64(device.latitudeHundredths)),
@@ -60,12 +62,14 @@ struct InspectionCommand: AsyncParsableCommand {
                 "wattHours": .unsigned(visit.drawn.wattHours),
                 "draws": .integer(Int64(visit.drawn.draws)),
                 "outcome": outcome.map { .string($0) } ?? .null,
+                "supportedWattHours": supported.map { .unsigned($0) } ?? .null,
             ]
             signing.node.answer(
                 json,
                 or: "\(device.id)  of \(device.owner)  \(device.country) \(device.coordinates)  "
                     + "claims \(visit.drawn.wattHours.thousandth) kWh  "
-                    + "\(visit.drawn.draws.counted("draw"))  \(outcome ?? "to visit")")
+                    + "\(visit.drawn.draws.counted("draw"))  \(outcome ?? "to visit")"
+                    + (supported.map { ", \($0.thousandth) kWh" } ?? ""))
         }
     }
 
@@ -78,8 +82,7 @@ struct InspectionCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func line(_ item: V1.Inspection) -> String {
-            let day: CivilDay = CivilDay(item.drawn)
-            let head: String = "\(item.entry)  \(item.status)  by \(item.inspector), drawn \(day)"
+            let head: String = "\(item.entry)  \(item.status)  \(item.inspector)  \(item.drawn)"
             guard let plan = item.plan, let bound = item.bound else { return head }
             return "\(head)  \(ProtoInspectionPlan(plan).phrase). "
                 + "\(bound.sentence(frameWattHours: item.frameWattHours ?? 0))"

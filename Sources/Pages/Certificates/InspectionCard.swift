@@ -21,7 +21,9 @@ struct InspectionCard {
             "At 95 % confidence, if the inspectors missed nothing. The estimate is {estimate} %.",
             ["estimate": bound.estimatePercent])
         let counts: [(name: HTML, value: HTML)] = ProtoVisitOutcome.allCases.compactMap { outcome in
-            inspection.drawsByOutcome[outcome].map { (HTML(outcome.phrase), "\($0)") }
+            inspection.drawsByOutcome[outcome].map {
+                (HTML(outcome.phrase), tr("{count} draw", plural: "{count} draws", count: $0))
+            }
         }
         let totals: [(name: HTML, value: HTML)] = [
             (tr("Random draws"), "\(Int(inspection.value.plan.draws))"),

@@ -38,7 +38,7 @@ struct InspectionPage: Sendable {
     private func state(of record: InspectionRecord) -> HTML {
         guard let bound = record.bound else {
             return record.status == .open
-                ? tr("Its plan and its sample are secret until the visits are done.")
+                ? tr("Its plan and its sample are secret until it is published.")
                 : tr("It was not published within 180 days, and counts as abandoned.")
         }
         let energy: UInt64 = record.value.sample.frameWattHours

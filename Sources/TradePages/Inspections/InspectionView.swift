@@ -91,7 +91,9 @@ struct InspectionView {
         let tones: [ProtoVisitOutcome: Tone] = [
             .confirmed: .good, .missing: .bad, .unspecified: .neutral,
         ]
+        let supported: HTML = " \(decimal: (visit.finding?.supportedWattHours ?? 0).thousandth) kWh"
         return .status(HTML(outcome.phrase), tones[outcome] ?? .waiting)
+            + (outcome == .smaller ? supported : .empty)
     }
 
     private func recall(after visit: Inspection.Visit) -> HTML {

@@ -18,7 +18,9 @@ extension Business {
         let deadline: UInt64 = deadline(&input)
         let plan: ProtoInspectionPlan = try await plan(&input)
         let entry: LogIndex
+        var sentences: [Phrase] = []
         if let begun = try await unfinishedDraw(of: plan) {
+            sentences.append(Phrase("You have already drawn this plan, and that draw stands."))
             entry = begun
         } else {
             entry = try await draw(plan, until: deadline)
@@ -30,12 +32,12 @@ extension Business {
             try await submit(reply(["note": note.localized], [], to: drawn.document))
         }
         let count: Int = try await Inspection(entry, client, as: self)?.visits.count ?? 0
-        return Outcome(
-            number: entry,
-            message: Phrase(
+        sentences.append(
+            Phrase(
                 "{count} device is drawn. Record its visit by {day}.",
                 plural: "{count} devices are drawn. Record their visits by {day}.", count: count,
                 ["day": CivilDay(Timestamp(drawn.deadline.rawValue - 1))]))
+        return Outcome(number: entry, message: Phrase(sentences: sentences))
     }
 
     private func deadline(_ input: inout RequestReader) -> UInt64 {
@@ -162,8 +164,7 @@ extension Business {
             found.summary.inspector == account
         else { throw InvalidRequest([.inspection: Phrase("You have drawn no such inspection.")]) }
         guard found.summary.status != .published else {
-            throw ClientFailure.refused(
-                FailureReason(.inspectionInvalid, Phrase("It is already published.")))
+            throw ClientFailure.refused(Phrase("It is already published."))
         }
         return found
     }
@@ -175,8 +176,7 @@ extension Business {
         let note: String = input.words(.note)
         try input.invalid.check()
         guard now < inspection.summary.deadline else {
-            throw ClientFailure.refused(
-                FailureReason(.inspectionInvalid, Phrase("The last day for visits has passed.")))
+            throw ClientFailure.refused(Phrase("The last day for visits has passed."))
         }
         let device: V1.Device = try await client.get(.device(DeviceID(finding.device)))
         try await independent(of: device.owner, inspector())
@@ -214,9 +214,12 @@ extension Business {
         -> ProtoInspectionFinding
     {
         let drawn: V1.SampledDevice? = input.required(
-            .device, Phrase("Enter one of the drawn devices, such as D5.")
+            .device, Phrase("Enter a device from the list of visits.")
         ) { text in visits.first { $0.drawn.device == DeviceID(argument: text) }?.drawn }
-        let outcome: ProtoVisitOutcome? = input.required(.outcome, Phrase("Choose one.")) { text in
+        let names: [PhraseValue] = ProtoVisitOutcome.choices.compactMap(\.name).map { .user($0) }
+        let choices: Phrase = Phrase(
+            "Choose one of {choices}.", ["choices": PhraseValue.list(names)])
+        let outcome: ProtoVisitOutcome? = input.required(.outcome, choices) { text in
             ProtoVisitOutcome.allCases.dropFirst().first { "\($0)" == text.lowercased() }
         }
         var finding: ProtoInspectionFinding = ProtoInspectionFinding()

@@ -74,15 +74,18 @@ class InspectionTests(ClaimNetwork):
         self.assertEqual(self.visits(inspection), drawn)
 
         self.drec("inspection", "publish", inspection, "--yes", *self.auditor, code=REFUSED, says="at least one visit")
-        self.record(inspection, "D999999", "confirmed", code=REFUSED, says="one of the drawn devices")
+        self.record(inspection, "D999999", "confirmed", code=REFUSED, says="from the list of visits")
         self.record(inspection, shed, "smaller", code=REFUSED, says="--supported")
         self.record(inspection, shed, "smaller", "--supported", "20", code=REFUSED, says="--supported")
         self.record(inspection, shed, "smaller", "--supported", "15", "--note", "One string is dead")
+        self.assertEqual(self.visits(inspection)[shed]["supportedWattHours"], 15_000)
+        self.record(inspection, roof, "fine", code=REFUSED, says="unreachable")
         self.record(inspection, roof, "confirmed", says="Visits left: 1")
         result = self.published(inspection)
         false_draws = drawn[ghost]["draws"] + drawn[shed]["draws"] / 4
         self.assertHas(result, frameWattHours=100_000, estimatePpm=false_draws / 200 * 1e6)
         self.drec("inspection", "publish", inspection, "--yes", *self.auditor, code=REFUSED, says="already published")
+        self.drec("inspection", "list", says=f"published  {self.auditor[3]}  {result['drawn']}  Energy that")
 
         self.assertIn("is overstated", self.page(f"{series}-8"))
         self.assertIn("It covers 2", self.page(f"{series}-6..9"))
