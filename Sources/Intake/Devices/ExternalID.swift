@@ -29,7 +29,9 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
             bytes.first != UInt8(ascii: " "), bytes.last != UInt8(ascii: " ")
         else { return nil }
         self.text = text
-        folded = text.lowercased()
+        let isLowerCase: Bool =
+            isPlain && !bytes.contains { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) }
+        folded = isLowerCase ? text : text.lowercased()
     }
 
     /// As people write names: without accents, quotes and brackets, so that `Süd` is `Sud` in each

@@ -225,8 +225,9 @@ struct RowReader: Sendable {
         _ time: ReadColumns.Time?, _ record: TableRecord
     ) throws(RowProblem) -> WrittenTime? {
         guard let time else { return nil }
-        guard !text(time.column, record).isEmpty else { return nil }
-        var written = date(time, record)
+        let cell: String = text(time.column, record)
+        guard !cell.isEmpty else { return nil }
+        var written = half(time.clock == nil ? time.half : nil, of: cell)
         if let clock = time.clock { written += " " + half(time.half, of: text(clock, record)) }
         do {
             return try WrittenTime(written, order: order)
@@ -264,10 +265,11 @@ struct RowReader: Sendable {
         if columns.isConsumption, Self.totals.contains(record.text(columns.device).lowercased()) {
             return true
         }
-        let times = [columns.start?.column, columns.end?.column].compactMap { $0 }
-        guard !times.contains(where: { text($0, record).contains { $0.isNumber } }) else {
-            return false
+        func hasNumber(_ time: ReadColumns.Time?) -> Bool {
+            guard let time else { return false }
+            return text(time.column, record).contains { $0.isNumber }
         }
+        guard !hasNumber(columns.start), !hasNumber(columns.end) else { return false }
         guard columns.isOwn, let place = columns.device else { return true }
         let device = text(place, record).lowercased()
         return device.isEmpty || RowReader.totals.contains(device)

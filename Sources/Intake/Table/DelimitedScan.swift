@@ -37,6 +37,7 @@ struct DelimitedScan {
         self.separator = separator
         self.isEnd = isEnd
         position = start
+        fields.reserveCapacity(8)
     }
 
     /// Reads to the end of the record; nil when more bytes are needed to tell.

@@ -38,6 +38,9 @@ extension String {
     /// Without blanks and tabs at both ends.
     var trimmed: String {
         func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x09 }
+        if let first = utf8.first, let last = utf8.last, !isBlank(first), !isBlank(last) {
+            return self
+        }
         guard let first = utf8.firstIndex(where: { !isBlank($0) }),
             let last = utf8.lastIndex(where: { !isBlank($0) })
         else { return "" }

@@ -1,31 +1,41 @@
 /// Reads fixed-width numbers and marks off the front of an ASCII text.
 struct DigitReader {
-    private var rest: Substring.UTF8View
+    // Bytes and a position, since slices of a string took a third of the time of reading a file.
+    private let bytes: [UInt8]
+    private var position: Int = 0
 
-    init(_ text: String) { rest = Substring(text).utf8 }
+    init(_ text: String) { bytes = Array(text.utf8) }
 
-    var isAtEnd: Bool { rest.isEmpty }
+    var isAtEnd: Bool { position == bytes.count }
+
+    private var next: UInt8? { isAtEnd ? nil : bytes[position] }
+
+    private var rest: ArraySlice<UInt8> { bytes[position...] }
 
     /// Exactly `width` digits; nil, and nothing read, otherwise.
     mutating func number(_ width: Int) -> Int? {
-        let digits = rest.prefix(width)
-        guard digits.count == width, digits.allSatisfy(DecimalText.isDigit) else { return nil }
-        rest = rest.dropFirst(width)
-        return digits.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
+        guard width <= bytes.count - position else { return nil }
+        var value: Int = 0
+        for index in position..<position + width {
+            guard DecimalText.isDigit(bytes[index]) else { return nil }
+            value = value * 10 + Int(bytes[index] - UInt8(ascii: "0"))
+        }
+        position += width
+        return value
     }
 
     mutating func skip(_ mark: Unicode.Scalar) -> Bool {
-        guard let first = rest.first, UInt32(first) == mark.value else { return false }
-        rest = rest.dropFirst()
+        guard let next, UInt32(next) == mark.value else { return false }
+        position += 1
         return true
     }
 
-    mutating func skipDigits() { rest = rest.drop(while: DecimalText.isDigit) }
+    mutating func skipDigits() { position += rest.prefix(while: DecimalText.isDigit).count }
 
     /// Blanks and the narrow ones that some programs set before AM and PM.
     mutating func skipBlanks() {
-        while let byte = rest.first, byte == 0x20 || byte == 0x09 || byte >= 0x80 {
-            rest = rest.dropFirst()
+        while let byte = next, byte == 0x20 || byte == 0x09 || byte >= 0x80 {
+            position += 1
         }
     }
 
@@ -35,7 +45,7 @@ struct DigitReader {
         guard rest.count >= wanted.count,
             zip(rest, wanted).allSatisfy({ $0 & 0xDF == $1 })
         else { return false }
-        rest = rest.dropFirst(wanted.count)
+        position += wanted.count
         return true
     }
 
@@ -47,7 +57,7 @@ struct DigitReader {
                 && String(decoding: rest.prefix(word.utf8.count), as: UTF8.self).uppercased()
                     == word
             {
-                rest = rest.dropFirst(word.utf8.count)
+                position += word.utf8.count
                 return isAfternoon
             }
         }
@@ -63,7 +73,7 @@ struct DigitReader {
         if skip(".") {
             let fraction = rest.prefix(while: DecimalText.isDigit)
             guard !fraction.isEmpty else { return nil }
-            rest = rest.dropFirst(fraction.count)
+            position += fraction.count
         }
         return hour * 3_600 + minute * 60 + second
     }
@@ -74,7 +84,7 @@ struct DigitReader {
         let isWest = skip("-")
         guard isWest || skip("+"), let hour = number(2) ?? number(1) else { return nil }
         var seconds = hour * 3_600
-        if let next = rest.first, next == UInt8(ascii: ":") || DecimalText.isDigit(next) {
+        if let next, next == UInt8(ascii: ":") || DecimalText.isDigit(next) {
             _ = skip(":")
             guard let minute = number(2), minute < 60 else { return nil }
             seconds += minute * 60

@@ -85,6 +85,12 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
     func measurement(
         _ text: String, _ rule: DecimalRule
     ) throws(ValueProblem) -> (energy: NanoWattHours, lastDigit: Int) {
+        // Most values are short whole numbers, which need no search for marks and cannot overflow.
+        if text.utf8.count <= 9, text.utf8.allSatisfy(DecimalText.isDigit), let whole = UInt64(text)
+        {
+            let wattHours: UInt64 = (9..<places).reduce(whole) { value, _ in value * 10 }
+            return (NanoWattHours(WattHours(wattHours)), places)
+        }
         let decimal = try DecimalText(text, rule)
         guard let energy = decimal.rounded(places: places).flatMap(NanoWattHours.init) else {
             throw ValueProblem(Phrase("“{text}” is beyond 2⁶⁴ Wh", ["text": text.cell]))

@@ -114,7 +114,8 @@ extension String {
         switch utf8.count {
         case 0: true
         case 1: self == "-" || self == "?"
-        case 2...12: String.noValues.contains(lowercased())
+        case 2...12:
+            utf8.first.map(DecimalText.isDigit) == false && String.noValues.contains(lowercased())
         default: false
         }
     }
