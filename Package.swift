@@ -97,6 +97,9 @@ let package = Package(
         // QR codes of printed statements.
         .systemLibrary(
             name: "CQRCode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
+        // Loads the modules of hardware tokens, and reads their URIs.
+        .systemLibrary(
+            name: "CP11Kit", pkgConfig: "p11-kit-1", providers: [.apt(["libp11-kit-dev"])]),
         // The strength of passwords.
         .systemLibrary(name: "CZxcvbn", providers: [.apt(["libzxcvbn-dev"])]),
         // Compressed files and workbooks of meter reads.
@@ -150,6 +153,7 @@ let package = Package(
             ], swiftSettings: house),
         // The PO files of the languages, as data in the program.
         .target(name: "CTranslations", sources: ["translations.c"]),
+        .target(name: "CYields"),
         .target(
             name: "Localization", dependencies: ["CTranslations", "Primitives"],
             exclude: ["translations.py"], swiftSettings: house),
@@ -384,7 +388,7 @@ let package = Package(
         .target(
             name: "Commands",
             dependencies: [
-                "Archive", "Screen",
+                "Archive", "Screen", "CP11Kit", "CYields",
                 "Connectors", "Outbound",
                 "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
                 "Replica",
@@ -591,8 +595,8 @@ let package = Package(
             dependencies: [
                 "Mutations", "API", "Client", "Commands", "Ledger", "Node", "Pages", "Primitives",
                 "Registry", "Store", "Custody", "Recording", "Routines", "Endpoints", "Portal",
-                "Catalogue", "Intake", "Wire", grdb, hummingbird, lifecycle, logging, nioCore,
-                nioHTTP1, .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                "Catalogue", "Intake", "Peering", "Wire", grdb, hummingbird, lifecycle, logging,
+                nioCore, nioHTTP1, .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ], swiftSettings: house),
         .testTarget(

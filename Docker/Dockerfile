@@ -13,7 +13,8 @@ FROM ${BUILD_IMAGE} AS program
 RUN apt-get update -q \
     && apt-get install -q -y --no-install-recommends \
         libsodium-dev libssl-dev libsqlite3-dev libqrencode-dev libminizip-dev libexpat1-dev \
-        libzxcvbn-dev libturbojpeg0-dev libexif-dev pkg-config build-essential debhelper python3 \
+        libzxcvbn-dev libturbojpeg0-dev libexif-dev libp11-kit-dev \
+        pkg-config build-essential debhelper python3 \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 COPY . .

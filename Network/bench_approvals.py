@@ -22,6 +22,7 @@ from collections.abc import Iterator
 
 DEVICES_PER_DOCUMENT = 10_000
 FIRST_PORT = 18280
+APPROVALS = ["--approvals-from=1", "--account-allowance-wh=1000000", "--sponsor-allowance-wh=100000000"]
 ACCOUNTS = {"initiative": "A1", "developer": "A2", "auditor": "A3", "metering-operator": "A4"}
 
 
@@ -61,7 +62,7 @@ class Fleet:
     @contextlib.contextmanager
     def running(self, *options: str) -> Iterator["Fleet"]:
         ports = [f"--{name}-port={self.port + index}" for index, name in enumerate(("public", "member", "peer"))]
-        self.run("network", "new", str(self.folder), "--authorities", "1", *ports, *options)
+        self.run("network", "new", str(self.folder), "--authorities", "1", *ports)
         with subprocess.Popen(
             [self.program, "network", "up", str(self.folder)], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
         ) as node:
@@ -70,6 +71,8 @@ class Fleet:
                     if node.poll() is not None:
                         raise SystemExit(f"The node did not start: are the ports from {self.port} on free?")
                     time.sleep(0.1)
+                if options:
+                    self.run("parameters", "set", *options, by="initiative")
                 self.register()
                 yield self
             finally:
@@ -147,8 +150,8 @@ def main() -> None:
     arguments = parser.parse_args()
     setups = {
         "baseline": (arguments.against or arguments.drec, []),
-        "waiting": (arguments.drec, ["--production"]),
-        "approved": (arguments.drec, ["--production"]),
+        "waiting": (arguments.drec, APPROVALS),
+        "approved": (arguments.drec, APPROVALS),
     }
     with contextlib.ExitStack() as stack:
         root = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="drec-approvals-")))

@@ -49,7 +49,8 @@ missing_libraries() {
     local pair
     missing_commands pkg-config:pkg-config git:git
     for pair in libsodium:libsodium-dev libcrypto:libssl-dev sqlite3:libsqlite3-dev libqrencode:libqrencode-dev \
-        minizip:libminizip-dev expat:libexpat1-dev libturbojpeg:libturbojpeg0-dev libexif:libexif-dev; do
+        minizip:libminizip-dev expat:libexpat1-dev libturbojpeg:libturbojpeg0-dev libexif:libexif-dev \
+        p11-kit-1:libp11-kit-dev; do
         pkg-config --exists "${pair%:*}" 2>/dev/null || echo "${pair#*:}"
     done
     # It has no file for pkg-config.

@@ -36,6 +36,7 @@ package enum EventName: String, CaseIterable, Sendable {
     case recoveryChanged
     case recallChanged
     case inspectionChanged
+    case proposalChanged
 
     /// The fields of what happened.
     package var type: RecordType {
@@ -82,6 +83,7 @@ extension ProtoEvent.OneOf_Event {
         case .suspensionChanged(let event): OversightActions.suspensionChanged.of(event)
         case .recoveryChanged(let event): OversightActions.recoveryChanged.of(event)
         case .inspectionChanged(let event): InspectionActions.changed.of(event)
+        case .proposalChanged(let event): GovernanceEvents.proposalChanged.of(event)
         case .recallChanged(let event): RecallActions.changed.of(event)
         }
     }

@@ -120,10 +120,12 @@ extension Signer {
         var body = try await body(for: submissions, channel)
         var next: [Nonce] = []
         for key in keys { next.append(try await nextNonce(of: key)) }
-        return submissions.map { one in
+        return try submissions.map { one in
             body.action = one.action
-            let signers = zip(keys, next).map { ($0, Signer.take($1, of: $0.publicKey)) }
-            return Transaction.sign(body, reads: one.reads, keys: signers)
+            let signers: [(key: any AccountKey, nonce: Nonce)] = zip(keys, next).map {
+                ($0, Signer.take($1, of: $0.publicKey))
+            }
+            return try Transaction.sign(body, reads: one.reads, accountKeys: signers)
         }
     }
 

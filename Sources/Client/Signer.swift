@@ -9,7 +9,7 @@ package struct Signer: Sendable {
     package let client: NodeClient
     package internal(set) var account: AccountID
     /// The first one is the account's; the others sign too.
-    package let keys: [SigningKey]
+    package let keys: [any AccountKey]
     /// The path that files are kept beside which must outlast this process.
     package let path: String
     /// Whether the user has accepted the doubts that ``ClaimGuard`` raises.
@@ -30,12 +30,20 @@ package struct Signer: Sendable {
     private static let sent = Mutex<[PublicKey: Nonce]>([:])
 
     package init(
-        client: NodeClient, account: AccountID, keys: [SigningKey], path: String
+        client: NodeClient, account: AccountID, keys: [any AccountKey], path: String
     ) {
         self.client = client
         self.account = account
         self.keys = keys
         self.path = path
+    }
+
+    /// The first key, for a caller that keeps it for later work.
+    package func storableKey() throws -> SigningKey {
+        guard let key = keys.first as? SigningKey else {
+            throw ClientFailure.failed("a key on a hardware token cannot be stored")
+        }
+        return key
     }
 
     /// The same with another key that signs too, as the ledger wants of new ones.
@@ -60,7 +68,7 @@ package struct Signer: Sendable {
     }
 
     /// A nonce that was unused when the node was last asked.
-    func nextNonce(of key: SigningKey) async throws -> Nonce {
+    func nextNonce(of key: any AccountKey) async throws -> Nonce {
         if let known = knownNonces[key.publicKey] { return known }
         return try await client.nextNonce(of: key.publicKey)
     }
@@ -81,7 +89,7 @@ package struct Signer: Sendable {
         var gap: UInt64 = 0
         var tries = 0
         while true {
-            var signers: [(key: SigningKey, nonce: Nonce)] = []
+            var signers: [(key: any AccountKey, nonce: Nonce)] = []
             var choice = Signer.journal?.nonceChoice() ?? .next
             for key in keys {
                 let next =
@@ -92,9 +100,11 @@ package struct Signer: Sendable {
                 choice = .next
             }
             do {
-                let bytes = Transaction.sign(body, reads: reads, keys: signers)
+                let bytes = try Transaction.sign(body, reads: reads, accountKeys: signers)
                 try sending(bytes)
-                return try await send(bytes, itemsOf: list)
+                let receipt: FinalReceipt = try await send(bytes, itemsOf: list)
+                if let proposal = receipt.proposal { ProposalLog.current?.add(proposal) }
+                return receipt
             } catch let taken as NonceTaken {
                 tries += 1
                 guard tries < Signer.tries else { throw taken.failure }

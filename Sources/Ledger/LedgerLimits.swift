@@ -50,6 +50,14 @@ package enum LedgerLimits {
     package static let authorityNameBytes = 40
     /// Authority changes that are neither in force nor withdrawn nor lapsed.
     package static let openAuthorityChanges = 16
+    /// The same for each member, under shared control.
+    package static let authorityChangesPerMember: Int = 4
+    package static let proposalsPerMember: Int = 256
+    /// From the end of a proposal's notice until it expires.
+    package static let votingSeconds: UInt64 = 30 * 86_400
+    /// How long one member's suspension lasts, and how long it cannot repeat it afterwards.
+    package static let emergencySeconds: UInt64 = 7 * 86_400
+    package static let suspensionPauseSeconds: UInt64 = 30 * 86_400
     /// Seats that an account has shown keys for, and that no change has used.
     package static let joinsPerAccount = 8
     /// How long shown keys are good for a proposal.

@@ -2,14 +2,15 @@ import Consensus
 import Ledger
 import Primitives
 
-/// C9: an authority change that is due makes blocks until its epoch has ended.
+/// C9: an authority change that is due makes blocks until its epoch has ended. A proposal that
+/// expires makes one.
 extension ReplicaMachine {
     /// Whether the own clock says that blocks are wanted for a change.
     var isChangeDue: Bool { changeDue.map { $0.rawValue <= timeMilliseconds / 1_000 } ?? false }
 
     /// Looks for the next change in the state after a final block.
     mutating func readChange(_ final: any FinalChain) throws {
-        changeDue = try final.leaves.authorityChangeDue()
+        changeDue = try final.leaves.blockDue()
         armChange()
     }
 
@@ -32,7 +33,7 @@ extension ReplicaMachine {
 
     /// Whether a change on that branch still needs blocks.
     func wantsBlock(on tip: BlockTip) throws -> Bool {
-        let due = try tip.leaves.authorityChangeDue()
+        let due = try tip.leaves.blockDue()
         return due.map { $0.rawValue <= timeMilliseconds / 1_000 } ?? false
     }
 }

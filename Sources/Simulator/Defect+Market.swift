@@ -41,6 +41,8 @@ extension Defect {
             }
         case .wrongDebt:
             Defect.change(.recall, &leaves) { (value: inout ProtoRecallValue) in value.owed += 1 }
+        case .unapprovedYield:
+            Defect.change(.yield, &leaves) { (value: inout ProtoYield) in value.source = "NOR 0" }
         case .lostSale: leaves.removeAll { $0.key.kind == .sale }
         default: for leaf in leaves { change(&leaves, given: leaf) }
         }

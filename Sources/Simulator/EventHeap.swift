@@ -19,6 +19,8 @@ enum Happening {
     case governorTurn
     /// A school and its partners look at what is final.
     case schoolTurn
+    /// Members who share control look at what is final.
+    case membersTurn
     /// Something breaks.
     case hazard
     /// A hazard's end.

@@ -38,7 +38,9 @@ struct Farm {
     private mutating func submissions(
         after entry: UInt64, _ view: Governor.View, network: Digest
     ) throws -> [Submission] {
-        if step == 0 { return ["farm", "retailer", household].map { registration($0, network) } }
+        if step == 0 {
+            return try ["farm", "retailer", household].map { try registration($0, network) }
+        }
         if step == 1 {
             let pump: ProtoDeviceRegistration = Workload.device("pump", "TZA")
             return [
@@ -79,7 +81,7 @@ struct Farm {
         .with { ($0.publicKey, $0.roles) = (key(name), KeyRoles.all.rawValue) }
     }
 
-    private func registration(_ name: String, _ network: Digest) -> Submission {
+    private func registration(_ name: String, _ network: Digest) throws -> Submission {
         let action: Action = .registerAccount(
             .with {
                 ($0.kind, $0.legalName, $0.country) = (.developer, name, "TZA")
@@ -87,7 +89,7 @@ struct Farm {
                 $0.allowsRecovery = true
             })
         return Submission(
-            action: action.consented(
+            action: try action.consented(
                 by: [World.key(name)], network: network, account: .initiative,
                 notAfter: Timestamp(Farm.beginning + 86_400)), signers: [World.keeper])
     }

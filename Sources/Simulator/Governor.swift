@@ -56,7 +56,7 @@ struct Governor {
         seats = (0..<scenario.members).map { member in
             Seat(
                 name: "member \(member)",
-                account: scenario.membersHaveAccounts ? UInt64(member) + 1 : 1, member: member)
+                account: scenario.givesMembersAccounts ? UInt64(member) + 1 : 1, member: member)
         }
     }
 

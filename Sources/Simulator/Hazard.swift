@@ -81,6 +81,7 @@ package enum Defect: String, CaseIterable, Sendable {
     case earlyTakeoverKey = "S21"
     case unapprovedEnergy = "S22"
     case wrongDebt = "S23"
+    case unapprovedYield = "S24"
     case noProgress = "L1"
     case lostTransaction = "L2"
     case chatter = "L3"

@@ -61,6 +61,9 @@ package struct Scenario: Sendable {
     /// All members but the first have accounts of their own; without it all seats are the
     /// initiative's.
     package var membersHaveAccounts = false
+    /// Members vote on proposals, where the rest of the scenario permits it.
+    package var sharesControl: Bool = false
+    var givesMembersAccounts: Bool { membersHaveAccounts || hasSharedControl }
 
     /// Bugs of all nodes, or of one.
     package var deviations: Deviations = []
@@ -139,6 +142,7 @@ package struct Scenario: Sendable {
         // It makes a chain several times as long, which is too much work for many members.
         sells = self.members <= 7 && numbers.chance(percent: 30)
         takesBlocksForLarge = numbers.chance(percent: 30)
+        sharesControl = self.members <= 7 && numbers.chance(percent: 60)
     }
 
     /// The names that ``restrict(to:)`` takes.

@@ -115,7 +115,10 @@ extension Simulation {
                     nextAuthorities: block.nextAuthorities.map(\.members)), by: index)
             if index == defective, block.header.height == 2 { breakRule(index) }
         }
-        if !blocks.isEmpty, isHonest(index) { examineMarket(index) }
+        if !blocks.isEmpty, isHonest(index) {
+            examineMarket(index)
+            examineProposals(index)
+        }
     }
 
     private struct RowTaken: Error {}

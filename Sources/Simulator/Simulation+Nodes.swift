@@ -116,6 +116,7 @@ extension Simulation {
         case .travellerTurn: try takeTravellerTurn()
         case .governorTurn: try takeGovernorTurn()
         case .schoolTurn: try takeSchoolTurn()
+        case .membersTurn: try takeMembersTurn()
         case .hazard: try strike()
         case .relief(let relief): try relieve(relief)
         case .restart: try begin(entry.node)
@@ -150,6 +151,7 @@ extension Simulation {
         case .travellerTurn: trace.add(now, 0, 12, [])
         case .governorTurn: trace.add(now, 0, 11, [])
         case .schoolTurn: trace.add(now, 0, 13, [])
+        case .membersTurn: trace.add(now, 0, 14, [])
         case .hazard: trace.add(now, 0, 9, [])
         case .relief: trace.add(now, 0, 10, [])
         }

@@ -36,6 +36,7 @@ extension Simulation {
         try expectProgress()
         try expectTransactions()
         try expectChanges()
+        try expectDecision()
         try loseQuorum()
         if scenario.checksStandstill { try expectStandstill() }
         try expectEqualChains()
@@ -51,6 +52,7 @@ extension Simulation {
         if scenario.travels { schedule(at: now, -1, .travellerTurn) }
         scheduleNextHazard()
         if !governor.isDone { schedule(at: now, -1, .governorTurn) }
+        if scenario.hasSharedControl { schedule(at: now, -1, .membersTurn) }
         let third = scenario.chaosMilliseconds / 3
         try run(for: third)
         keepOldRecords()

@@ -24,6 +24,7 @@ package final class Simulation {
     var workload: Workload
     var governor: Governor
     var school: School
+    var members: Members
     var farm: Farm = Farm()
     var fraudster: Fraudster = Fraudster()
     var traveller = Traveller()
@@ -66,9 +67,10 @@ package final class Simulation {
                 reorders: scenario.reorders))
         workload = Workload(
             network: world.network,
-            firstAccount: scenario.membersHaveAccounts ? UInt64(founders) + 1 : 2)
+            firstAccount: scenario.givesMembersAccounts ? UInt64(founders) + 1 : 2)
         governor = Governor(scenario, network: world.network)
         school = School(network: world.network)
+        members = Members(scenario, network: world.network)
         let verifier = world.verifier
         auditor = Auditor(
             network: world.network, genesis: world.start.head.hash,
@@ -81,6 +83,10 @@ package final class Simulation {
                     .map { world.members[$0].voteKey })
         ) { signature, key, tag, payload in
             verifier.accepts(signature, by: key, tag, payload)
+        }
+        auditor.governance.noticeSeconds = scenario.noticeSeconds
+        for (number, member) in world.members.enumerated() {
+            auditor.governance.accounts[member.voteKey] = scenario.account(ofMember: number)
         }
         makeNodes()
     }

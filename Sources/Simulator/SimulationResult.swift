@@ -26,6 +26,8 @@ package struct SimulationResult: Sendable {
     package let boundaryLeaders: [Int]
     /// Virtual time in milliseconds.
     package let duration: UInt64
+    /// How many proposals a quorum of members carried out.
+    package let decisions: Int
 
     init(_ simulation: Simulation) {
         seed = simulation.scenario.seed
@@ -40,6 +42,7 @@ package struct SimulationResult: Sendable {
             members.firstIndex { $0.voteKey == key }
         }
         duration = simulation.now
+        decisions = simulation.auditor.governance.decided.count
     }
 
     package var isSound: Bool { violations.isEmpty }

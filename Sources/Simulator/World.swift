@@ -40,8 +40,12 @@ struct World {
         // Small blocks, so that full ones happen.
         parameters.blockSignatures = scenario.blockSignatures
         if scenario.sells {
-            parameters = parameters.forProduction(from: Timestamp(1))
+            parameters = parameters.requiringApprovals(from: Timestamp(1))
             parameters.accountAllowanceWh = Fraudster.allowanceWattHours
+        }
+        if scenario.hasSharedControl {
+            parameters.sharedControl = 1
+            parameters.minimumDelaySeconds = scenario.noticeSeconds
         }
         genesis = GenesisDocument(
             name: "simulation", founded: Timestamp(1_514_764_800),
@@ -49,13 +53,13 @@ struct World {
                 legalName: "initiative", country: World.country,
                 keys: [
                     World.accountKey("initiative"), World.accountKey(World.governor),
-                    World.accountKey(World.keeper),
+                    World.accountKey(World.keeper), World.accountKey(Members.key(ofMember: 0)),
                 ]),
             authorities: members.prefix(scenario.members).enumerated().map { number, member in
                 GenesisDocument.Authority(
                     name: member.name,
-                    operatedBy: scenario.membersHaveAccounts && number > 0
-                        ? World.organisation(member.name) : nil,
+                    operatedBy: scenario.givesMembersAccounts && number > 0
+                        ? World.organisation(member.name, number) : nil,
                     voteKey: member.voteKey,
                     tlsKey: World.key("\(member.name) tls").publicKey,
                     logKey: World.key("\(member.name) log").publicKey)
@@ -74,9 +78,11 @@ struct World {
         GenesisDocument.Key(publicKey: key(name).publicKey, roles: .all)
     }
 
-    private static func organisation(_ name: String) -> GenesisDocument.Organisation {
+    private static func organisation(_ name: String, _ member: Int) -> GenesisDocument.Organisation
+    {
         GenesisDocument.Organisation(
-            legalName: name, country: country, keys: [accountKey("\(name) account")])
+            legalName: name, country: country,
+            keys: [accountKey("\(name) account"), accountKey(Members.key(ofMember: member))])
     }
 
     private static var country: CountryCode {

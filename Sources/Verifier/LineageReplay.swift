@@ -235,6 +235,7 @@ struct LineageReplay {
             movement = try LotMovement(entry, events.prefix(through: place), among: entries)
             movements[[entry.index, UInt64(place)]] = movement
             if case .recall(let replacement) = entry.body.action { use(replacement.recall) }
+            if case .approveAuthorityChange(let vote) = entry.body.action { use(vote.change) }
         }
         let lot = movement.created.first { $0.range.covers(part.range) }
         guard let lot, lot.owner == part.owner, lot.status == part.status,

@@ -24,7 +24,8 @@ extension ProofFile {
         case seventh
         /// The parts of a claim's report, and nothing else.
         case eighth
-        /// Recorded claims, grades, waiting rows, mints by other accounts, recalls, and panels.
+        /// Recorded claims, grades, waiting rows, mints by other accounts, recalls, panels, and
+        /// sales that a quorum settled.
         case ninth
 
         package static func < (left: Version, right: Version) -> Bool {
@@ -171,7 +172,7 @@ extension ProtoReceipt {
             case .documentCommitted, .saleChanged, .documentReviewed, .suspensionChanged,
                 .recoveryChanged:
                 .seventh
-            case .recallChanged, .inspectionChanged: .ninth
+            case .recallChanged, .inspectionChanged, .proposalChanged: .ninth
             case .reservationChanged, .evidenceReviewed: .third
             case .evidenceMoved, .energyFrozen, .sold, .unitsMoved, .devicesAssigned,
                 .routeChanged:

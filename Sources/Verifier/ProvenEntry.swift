@@ -118,6 +118,20 @@ struct ProvenEntry {
         return found.count == 1 ? found[0] : nil
     }
 
+    /// Whether it proposes to settle a sale, or approves a proposal.
+    var isOfProposal: Bool {
+        let number: UInt64
+        switch body.action {
+        case .settleSale: number = index
+        case .approveAuthorityChange(let action): number = action.change
+        default: return false
+        }
+        return receipt.events.contains { event in
+            guard case .proposalChanged(let change) = event.event else { return false }
+            return change.proposal == number
+        }
+    }
+
     var placed: ProtoEnergyPlaced? {
         only { if case .energyPlaced(let event) = $0 { event } else { nil } }
     }

@@ -76,7 +76,7 @@ extension ProvenLeaves {
     mutating func authorise(
         _ entry: ProvenEntry, among entries: [ProvenEntry]
     ) throws(ProofFailure) {
-        guard let right = entry.body.right else {
+        guard let right = entry.isOfProposal ? .ownRole(.admin) : entry.body.right else {
             throw ProofFailure(
                 .keys, "entry #\(entry.index) has an action that is irrelevant to this proof")
         }

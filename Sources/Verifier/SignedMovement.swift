@@ -140,7 +140,8 @@ struct SignedMovement {
                 "escrow", sale.ranges.map { DRECRange(proven: $0) },
                 Terms(from: signer, takes: [.active], becomes: .listed))
         }
-        guard case .settleSale(let action) = entry.body.action,
+        let proposal: ProvenEntry? = try proposal(approvedBy: entry, among: entries)
+        guard case .settleSale(let action) = (proposal ?? entry).body.action,
             [.deliver: .deliver, .cancel: .cancelSale][action.step] == event.action
         else { return nil }
         guard action.sale < entry.index, let opening = entries[action.sale],
@@ -151,9 +152,17 @@ struct SignedMovement {
         }
         let seller: UInt64 = opening.body.account
         let delivers: Bool = action.step == .deliver
-        guard [seller, sale.buyer, AccountID.initiative.rawValue].contains(signer),
-            !delivers || signer != sale.buyer
-        else {
+        // That the approvers were a quorum of members rests on the authorities' word.
+        let maySettle: Bool =
+            if let proposer = proposal?.body.account {
+                proposer != signer
+                    && Set([seller, sale.buyer]).isDisjoint(with: [proposer, signer])
+            } else {
+                !entry.isOfProposal
+                    && [seller, sale.buyer, AccountID.initiative.rawValue].contains(signer)
+                    && (!delivers || signer != sale.buyer)
+            }
+        guard maySettle else {
             throw ProofFailure(
                 .lineage, "entry #\(entry.index): A\(signer) may not settle the sale this way")
         }
@@ -162,6 +171,22 @@ struct SignedMovement {
             Terms(
                 from: seller, to: delivers ? sale.buyer : seller, takes: [.listed],
                 becomes: .active, offer: action.sale))
+    }
+
+    /// Nil if the entry is no approval.
+    private static func proposal(
+        approvedBy entry: ProvenEntry, among entries: [UInt64: ProvenEntry]
+    )
+        throws(ProofFailure) -> ProvenEntry?
+    {
+        guard case .approveAuthorityChange(let approval) = entry.body.action else { return nil }
+        guard approval.change < entry.index, let proposal = entries[approval.change],
+            proposal.isOfProposal
+        else {
+            throw ProofFailure(
+                .lineage, "entry #\(entry.index): entry #\(approval.change) made no proposal")
+        }
+        return proposal
     }
 
     /// What an official registry is asked for, and what it says.

@@ -441,7 +441,7 @@ package nonisolated struct ProtoEvent: Sendable {
     set {event = .routeChanged(newValue)}
   }
 
-  /// 18 to 23, 39 and 40 by later rules.
+  /// 18 to 23 by later rules.
   package var readsWithdrawn: ProtoReadsWithdrawn {
     get {
       if case .readsWithdrawn(let v)? = event {return v}
@@ -506,6 +506,14 @@ package nonisolated struct ProtoEvent: Sendable {
     set {event = .inspectionChanged(newValue)}
   }
 
+  package var proposalChanged: ProtoProposalChanged {
+    get {
+      if case .proposalChanged(let v)? = event {return v}
+      return ProtoProposalChanged()
+    }
+    set {event = .proposalChanged(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Event: Equatable, Sendable {
@@ -534,7 +542,7 @@ package nonisolated struct ProtoEvent: Sendable {
     case unitsMoved(ProtoUnitsMoved)
     case devicesAssigned(ProtoDevicesAssigned)
     case routeChanged(ProtoRouteChanged)
-    /// 18 to 23, 39 and 40 by later rules.
+    /// 18 to 23 by later rules.
     case readsWithdrawn(ProtoReadsWithdrawn)
     case documentCommitted(ProtoDocumentCommitted)
     case saleChanged(ProtoSaleChanged)
@@ -543,6 +551,7 @@ package nonisolated struct ProtoEvent: Sendable {
     case recoveryChanged(ProtoRecoveryChanged)
     case recallChanged(ProtoRecallChanged)
     case inspectionChanged(ProtoInspectionChanged)
+    case proposalChanged(ProtoProposalChanged)
 
   }
 
@@ -708,6 +717,35 @@ package nonisolated struct ProtoAuthorityChangeMoved: Sendable {
 
   /// seats that must
   package var quorum: UInt32 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A proposal was made, approved or ended. One that expires at a block's end has no event.
+package nonisolated struct ProtoProposalChanged: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// log index of the entry that made it
+  package var proposal: UInt64 = 0
+
+  /// after this entry
+  package var status: ProtoProposalStatus = .unspecified
+
+  /// seats of the active accounts that have approved
+  package var approvals: UInt32 = 0
+
+  package var quorum: UInt32 = 0
+
+  /// seconds
+  package var opens: UInt64 = 0
+
+  package var expires: UInt64 = 0
+
+  package var emergency: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1346,7 +1384,7 @@ nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Event"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0\u{3}document_committed\0\u{3}sale_changed\0\u{3}document_reviewed\0\u{3}suspension_changed\0\u{3}recovery_changed\0\u{3}recall_changed\0\u{3}inspection_changed\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0\u{3}document_committed\0\u{3}sale_changed\0\u{3}document_reviewed\0\u{3}suspension_changed\0\u{3}recovery_changed\0\u{3}recall_changed\0\u{3}inspection_changed\0\u{3}proposal_changed\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1783,6 +1821,19 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
           self.event = .inspectionChanged(v)
         }
       }()
+      case 40: try {
+        var v: ProtoProposalChanged?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .proposalChanged(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .proposalChanged(v)
+        }
+      }()
       default: break
       }
     }
@@ -1925,6 +1976,10 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     case .inspectionChanged?: try {
       guard case .inspectionChanged(let v)? = self.event else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 39)
+    }()
+    case .proposalChanged?: try {
+      guard case .proposalChanged(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 40)
     }()
     case nil: break
     }
@@ -2333,6 +2388,66 @@ nonisolated extension ProtoAuthorityChangeMoved: SwiftProtobuf.Message, SwiftPro
     if lhs.effective != rhs.effective {return false}
     if lhs.approvals != rhs.approvals {return false}
     if lhs.quorum != rhs.quorum {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoProposalChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ProposalChanged"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}status\0\u{1}approvals\0\u{1}quorum\0\u{1}opens\0\u{1}expires\0\u{1}emergency\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.proposal) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.status) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.approvals) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.quorum) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.opens) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.expires) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.emergency) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.proposal != 0 {
+      try visitor.visitSingularUInt64Field(value: self.proposal, fieldNumber: 1)
+    }
+    if self.status != .unspecified {
+      try visitor.visitSingularEnumField(value: self.status, fieldNumber: 2)
+    }
+    if self.approvals != 0 {
+      try visitor.visitSingularUInt32Field(value: self.approvals, fieldNumber: 3)
+    }
+    if self.quorum != 0 {
+      try visitor.visitSingularUInt32Field(value: self.quorum, fieldNumber: 4)
+    }
+    if self.opens != 0 {
+      try visitor.visitSingularUInt64Field(value: self.opens, fieldNumber: 5)
+    }
+    if self.expires != 0 {
+      try visitor.visitSingularUInt64Field(value: self.expires, fieldNumber: 6)
+    }
+    if self.emergency != false {
+      try visitor.visitSingularBoolField(value: self.emergency, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoProposalChanged, rhs: ProtoProposalChanged) -> Bool {
+    if lhs.proposal != rhs.proposal {return false}
+    if lhs.status != rhs.status {return false}
+    if lhs.approvals != rhs.approvals {return false}
+    if lhs.quorum != rhs.quorum {return false}
+    if lhs.opens != rhs.opens {return false}
+    if lhs.expires != rhs.expires {return false}
+    if lhs.emergency != rhs.emergency {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -409,6 +409,52 @@ package nonisolated enum ProtoAuthorityChangeStatus: SwiftProtobuf.Enum, Swift.C
 
 }
 
+package nonisolated enum ProtoProposalStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case `open` // = 1
+  case carriedOut // = 2
+  case withdrawn // = 3
+  case lapsed // = 4
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .open
+    case 2: self = .carriedOut
+    case 3: self = .withdrawn
+    case 4: self = .lapsed
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .open: return 1
+    case .carriedOut: return 2
+    case .withdrawn: return 3
+    case .lapsed: return 4
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoProposalStatus] = [
+    .unspecified,
+    .open,
+    .carriedOut,
+    .withdrawn,
+    .lapsed,
+  ]
+
+}
+
 package nonisolated enum ProtoSaleStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   package typealias RawValue = Int
   case unspecified // = 0
@@ -1183,6 +1229,80 @@ package nonisolated struct ProtoAuthorityChangeValue: Sendable {
   /// code of the refusal by which it lapsed
   package var refusal: UInt32 = 0
 
+  /// under shared control; 0 stands for the initiative
+  package var proposer: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A use of the initiative's powers under shared control; by the log index of the entry that proposed it.
+package nonisolated struct ProtoProposalValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var proposer: UInt64 = 0
+
+  /// only its action
+  package var body: ProtoTransactionBody {
+    get {_body ?? ProtoTransactionBody()}
+    set {_body = newValue}
+  }
+  /// Returns true if `body` has been explicitly set.
+  package var hasBody: Bool {self._body != nil}
+  /// Clears the value of `body`. Subsequent reads from it will return its default value.
+  package mutating func clearBody() {self._body = nil}
+
+  package var status: ProtoProposalStatus = .unspecified
+
+  /// accounts, in the order of their approvals
+  package var approvals: [UInt64] = []
+
+  /// seconds, as all times here: the start of voting
+  package var opens: UInt64 = 0
+
+  package var expires: UInt64 = 0
+
+  /// a suspension that is in force while the proposal is open
+  package var emergency: Bool = false
+
+  /// 0: open
+  package var ended: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _body: ProtoTransactionBody? = nil
+}
+
+/// By the time at which an open proposal expires, and its log index.
+package nonisolated struct ProtoOpenProposalValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var proposer: UInt64 = 0
+
+  /// a state key that stands for what it changes; empty if it has no rivals
+  package var subject: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// By a member and an account or a device that it had suspended.
+package nonisolated struct ProtoSuspensionPauseValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// seconds; before then the member cannot suspend it alone
+  package var until: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1680,6 +1800,12 @@ package nonisolated struct ProtoSuspensionValue: Sendable {
   /// seconds
   package var time: UInt64 = 0
 
+  /// Under shared control:
+  package var byMembers: Bool = false
+
+  /// seconds; 0 once a quorum has confirmed it
+  package var lapses: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1816,6 +1942,10 @@ nonisolated extension ProtoReviewStatus: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoAuthorityChangeStatus: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0AUTHORITY_CHANGE_STATUS_UNSPECIFIED\0\u{1}AUTHORITY_CHANGE_STATUS_PROPOSED\0\u{1}AUTHORITY_CHANGE_STATUS_APPROVED\0\u{1}AUTHORITY_CHANGE_STATUS_FIXED\0\u{1}AUTHORITY_CHANGE_STATUS_IN_FORCE\0\u{1}AUTHORITY_CHANGE_STATUS_WITHDRAWN\0\u{1}AUTHORITY_CHANGE_STATUS_LAPSED\0")
+}
+
+nonisolated extension ProtoProposalStatus: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PROPOSAL_STATUS_UNSPECIFIED\0\u{1}PROPOSAL_STATUS_OPEN\0\u{1}PROPOSAL_STATUS_CARRIED_OUT\0\u{1}PROPOSAL_STATUS_WITHDRAWN\0\u{1}PROPOSAL_STATUS_LAPSED\0")
 }
 
 nonisolated extension ProtoSaleStatus: SwiftProtobuf._ProtoNameProviding {
@@ -3284,7 +3414,7 @@ nonisolated extension ProtoAuthoritySetValue: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".AuthorityChangeValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}effective\0\u{1}changes\0\u{1}status\0\u{1}approvals\0\u{1}boundary\0\u{1}epoch\0\u{1}refusal\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}effective\0\u{1}changes\0\u{1}status\0\u{1}approvals\0\u{1}boundary\0\u{1}epoch\0\u{1}refusal\0\u{1}proposer\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3299,6 +3429,7 @@ nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftPro
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.boundary) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.epoch) }()
       case 7: try { try decoder.decodeSingularUInt32Field(value: &self.refusal) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.proposer) }()
       default: break
       }
     }
@@ -3326,6 +3457,9 @@ nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftPro
     if self.refusal != 0 {
       try visitor.visitSingularUInt32Field(value: self.refusal, fieldNumber: 7)
     }
+    if self.proposer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.proposer, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3337,6 +3471,141 @@ nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftPro
     if lhs.boundary != rhs.boundary {return false}
     if lhs.epoch != rhs.epoch {return false}
     if lhs.refusal != rhs.refusal {return false}
+    if lhs.proposer != rhs.proposer {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ProposalValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposer\0\u{1}body\0\u{1}status\0\u{1}approvals\0\u{1}opens\0\u{1}expires\0\u{1}emergency\0\u{1}ended\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.proposer) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._body) }()
+      case 3: try { try decoder.decodeSingularEnumField(value: &self.status) }()
+      case 4: try { try decoder.decodeRepeatedUInt64Field(value: &self.approvals) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.opens) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.expires) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.emergency) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.ended) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.proposer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.proposer, fieldNumber: 1)
+    }
+    try { if let v = self._body {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if self.status != .unspecified {
+      try visitor.visitSingularEnumField(value: self.status, fieldNumber: 3)
+    }
+    if !self.approvals.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.approvals, fieldNumber: 4)
+    }
+    if self.opens != 0 {
+      try visitor.visitSingularUInt64Field(value: self.opens, fieldNumber: 5)
+    }
+    if self.expires != 0 {
+      try visitor.visitSingularUInt64Field(value: self.expires, fieldNumber: 6)
+    }
+    if self.emergency != false {
+      try visitor.visitSingularBoolField(value: self.emergency, fieldNumber: 7)
+    }
+    if self.ended != 0 {
+      try visitor.visitSingularUInt64Field(value: self.ended, fieldNumber: 8)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoProposalValue, rhs: ProtoProposalValue) -> Bool {
+    if lhs.proposer != rhs.proposer {return false}
+    if lhs._body != rhs._body {return false}
+    if lhs.status != rhs.status {return false}
+    if lhs.approvals != rhs.approvals {return false}
+    if lhs.opens != rhs.opens {return false}
+    if lhs.expires != rhs.expires {return false}
+    if lhs.emergency != rhs.emergency {return false}
+    if lhs.ended != rhs.ended {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoOpenProposalValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OpenProposalValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposer\0\u{1}subject\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.proposer) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.subject) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.proposer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.proposer, fieldNumber: 1)
+    }
+    if !self.subject.isEmpty {
+      try visitor.visitSingularBytesField(value: self.subject, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOpenProposalValue, rhs: ProtoOpenProposalValue) -> Bool {
+    if lhs.proposer != rhs.proposer {return false}
+    if lhs.subject != rhs.subject {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSuspensionPauseValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SuspensionPauseValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}until\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.until) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.until != 0 {
+      try visitor.visitSingularUInt64Field(value: self.until, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSuspensionPauseValue, rhs: ProtoSuspensionPauseValue) -> Bool {
+    if lhs.until != rhs.until {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4324,7 +4593,7 @@ nonisolated extension ProtoReviewValue: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoSuspensionValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SuspensionValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}reason\0\u{1}time\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}reason\0\u{1}time\0\u{3}by_members\0\u{1}lapses\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4335,6 +4604,8 @@ nonisolated extension ProtoSuspensionValue: SwiftProtobuf.Message, SwiftProtobuf
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
       case 2: try { try decoder.decodeSingularEnumField(value: &self.reason) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.byMembers) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.lapses) }()
       default: break
       }
     }
@@ -4350,6 +4621,12 @@ nonisolated extension ProtoSuspensionValue: SwiftProtobuf.Message, SwiftProtobuf
     if self.time != 0 {
       try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 3)
     }
+    if self.byMembers != false {
+      try visitor.visitSingularBoolField(value: self.byMembers, fieldNumber: 4)
+    }
+    if self.lapses != 0 {
+      try visitor.visitSingularUInt64Field(value: self.lapses, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4357,6 +4634,8 @@ nonisolated extension ProtoSuspensionValue: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.account != rhs.account {return false}
     if lhs.reason != rhs.reason {return false}
     if lhs.time != rhs.time {return false}
+    if lhs.byMembers != rhs.byMembers {return false}
+    if lhs.lapses != rhs.lapses {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

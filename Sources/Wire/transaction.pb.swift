@@ -1887,6 +1887,12 @@ package nonisolated struct ProtoParameters: @unchecked Sendable {
     set {_uniqueStorage()._reviewerWatts = newValue}
   }
 
+  /// 1: the initiative's powers need a quorum of members
+  package var sharedControl: UInt64 {
+    get {_storage._sharedControl}
+    set {_uniqueStorage()._sharedControl = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2031,7 +2037,7 @@ package nonisolated struct ProtoSeatChange: Sendable {
   fileprivate var _to: ProtoAuthorityValue? = nil
 }
 
-/// By the initiative. The change is named by the log index of the entry that proposes it.
+/// By the initiative, or under shared control by any member. The change is named by the log index of the entry that proposes it.
 package nonisolated struct ProtoProposeAuthorityChange: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -2047,6 +2053,7 @@ package nonisolated struct ProtoProposeAuthorityChange: Sendable {
   package init() {}
 }
 
+/// These two also name a proposal, under shared control.
 package nonisolated struct ProtoApproveAuthorityChange: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -3400,6 +3407,9 @@ package nonisolated struct ProtoReplaceTakeoverKey: Sendable {
 
   /// set by the account itself, with immediate effect
   package var allowsRecovery: Bool = false
+
+  /// of the initiative's successor; only in a proposal about A1
+  package var legalName: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -5019,7 +5029,7 @@ nonisolated extension ProtoSetParameters: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Parameters"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}minimum_delay_seconds\0\u{3}history_limit_seconds\0\u{3}window_factor_ppm\0\u{3}day_factor_ppm\0\u{3}month_factor_ppm\0\u{3}degradation_ppb\0\u{3}scaler_ppm\0\u{3}default_yield_kwh_per_kwp\0\u{3}block_signatures\0\u{3}block_leaves\0\u{3}block_lots\0\u{3}block_reads\0\u{3}minimum_block_interval_milliseconds\0\u{3}heartbeat_milliseconds\0\u{1}rules\0\u{3}expectation_sigmas_ppm\0\u{3}approvals_from\0\u{3}account_allowance_wh\0\u{3}sponsor_allowance_wh\0\u{3}reviewer_watts\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}minimum_delay_seconds\0\u{3}history_limit_seconds\0\u{3}window_factor_ppm\0\u{3}day_factor_ppm\0\u{3}month_factor_ppm\0\u{3}degradation_ppb\0\u{3}scaler_ppm\0\u{3}default_yield_kwh_per_kwp\0\u{3}block_signatures\0\u{3}block_leaves\0\u{3}block_lots\0\u{3}block_reads\0\u{3}minimum_block_interval_milliseconds\0\u{3}heartbeat_milliseconds\0\u{1}rules\0\u{3}expectation_sigmas_ppm\0\u{3}approvals_from\0\u{3}account_allowance_wh\0\u{3}sponsor_allowance_wh\0\u{3}reviewer_watts\0\u{3}shared_control\0")
 
   fileprivate class _StorageClass {
     var _minimumDelaySeconds: UInt64 = 0
@@ -5042,6 +5052,7 @@ nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _accountAllowanceWh: UInt64 = 0
     var _sponsorAllowanceWh: UInt64 = 0
     var _reviewerWatts: UInt64 = 0
+    var _sharedControl: UInt64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5072,6 +5083,7 @@ nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _accountAllowanceWh = source._accountAllowanceWh
       _sponsorAllowanceWh = source._sponsorAllowanceWh
       _reviewerWatts = source._reviewerWatts
+      _sharedControl = source._sharedControl
     }
   }
 
@@ -5110,6 +5122,7 @@ nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 18: try { try decoder.decodeSingularUInt64Field(value: &_storage._accountAllowanceWh) }()
         case 19: try { try decoder.decodeSingularUInt64Field(value: &_storage._sponsorAllowanceWh) }()
         case 20: try { try decoder.decodeSingularUInt64Field(value: &_storage._reviewerWatts) }()
+        case 21: try { try decoder.decodeSingularUInt64Field(value: &_storage._sharedControl) }()
         default: break
         }
       }
@@ -5178,6 +5191,9 @@ nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if _storage._reviewerWatts != 0 {
         try visitor.visitSingularUInt64Field(value: _storage._reviewerWatts, fieldNumber: 20)
       }
+      if _storage._sharedControl != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._sharedControl, fieldNumber: 21)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5207,6 +5223,7 @@ nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._accountAllowanceWh != rhs_storage._accountAllowanceWh {return false}
         if _storage._sponsorAllowanceWh != rhs_storage._sponsorAllowanceWh {return false}
         if _storage._reviewerWatts != rhs_storage._reviewerWatts {return false}
+        if _storage._sharedControl != rhs_storage._sharedControl {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -8378,7 +8395,7 @@ nonisolated extension ProtoSuspendDevice: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoReplaceTakeoverKey: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReplaceTakeoverKey"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}key\0\u{3}allows_recovery\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}key\0\u{3}allows_recovery\0\u{3}legal_name\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -8389,6 +8406,7 @@ nonisolated extension ProtoReplaceTakeoverKey: SwiftProtobuf.Message, SwiftProto
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
       case 2: try { try decoder.decodeSingularBytesField(value: &self.key) }()
       case 3: try { try decoder.decodeSingularBoolField(value: &self.allowsRecovery) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.legalName) }()
       default: break
       }
     }
@@ -8404,6 +8422,9 @@ nonisolated extension ProtoReplaceTakeoverKey: SwiftProtobuf.Message, SwiftProto
     if self.allowsRecovery != false {
       try visitor.visitSingularBoolField(value: self.allowsRecovery, fieldNumber: 3)
     }
+    if !self.legalName.isEmpty {
+      try visitor.visitSingularStringField(value: self.legalName, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -8411,6 +8432,7 @@ nonisolated extension ProtoReplaceTakeoverKey: SwiftProtobuf.Message, SwiftProto
     if lhs.account != rhs.account {return false}
     if lhs.key != rhs.key {return false}
     if lhs.allowsRecovery != rhs.allowsRecovery {return false}
+    if lhs.legalName != rhs.legalName {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

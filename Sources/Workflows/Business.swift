@@ -46,6 +46,16 @@ package struct Business: Sendable {
     package func perform(
         _ procedure: Procedure, _ text: @escaping RequestText, files: [DocumentFile] = []
     ) async throws -> Outcome {
+        let result = try await ProposalLog.collect { try await carryOut(procedure, text, files) }
+        guard !result.proposals.isEmpty else { return result.value }
+        return Outcome(
+            number: result.value.number,
+            message: Phrase(sentences: result.proposals.map { $0.phrase(at: now) }))
+    }
+
+    private func carryOut(
+        _ procedure: Procedure, _ text: @escaping RequestText, _ files: [DocumentFile]
+    ) async throws -> Outcome {
         var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
         if procedure != .publish {
             _ = try await input.invalid.attempt(.files) { try DocumentFile.check(files) }

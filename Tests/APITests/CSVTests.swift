@@ -22,7 +22,7 @@ struct CSVTests {
         "/v1/attestors", "/v1/offers", "/v1/eacs", "/v1/programmes", "/v1/statistics/countries",
         "/v1/statistics/months", "/v1/transactions", "/v1/yields", "/v1/policies", "/v1/doubles",
         "/v1/sales", "/v1/documents", "/v1/threads?ids=12", "/v1/reservations/7/deliveries",
-        "/v1/recalls", "/v1/inspections",
+        "/v1/recalls", "/v1/inspections", "/v1/proposals",
     ]
 
     /// A series with the members that its cell had in release 0.1.0.

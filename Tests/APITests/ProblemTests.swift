@@ -75,7 +75,7 @@ import Testing
         method: HTTPRequest.Method
     ) async throws {
         let names = routeNames(for: .everyone, gateway: SampleGateway())
-        #expect(names.count == 101)
+        #expect(names.count == 103)
         for name in names {
             #expect(name.hasPrefix("GET /"))
             let path = String(name.dropFirst(4)).replacing("{id}", with: "A1")
@@ -113,9 +113,9 @@ import Testing
             }
         }
         let root = SampleRecords.digest(0x77)
-        let signed = ProfileRequest(
+        let signed = try ProfileRequest(
             root: root, time: Timestamp(1_700_000_000), network: SampleRecords.digest(0xee),
-            signedBy: .sample)
+            signedBy: SigningKey.sample)
         let profile = try await ask(
             "/v1/profiles/\(root)", of: .members,
             headers: [.authorization: signed.authorization])

@@ -63,7 +63,7 @@ import Testing
         #expect(bare.status == 401)
         #expect(try bare.header("WWW-Authenticate") == "DREC")
         #expect(try bare.members()["code"] == "unauthorized")
-        let good = ProfileTests.signed()
+        let good = try ProfileTests.signed()
         let key = good.split(separator: ",")[0]
         for wrong in [
             "", "DREC", "Basic " + good.dropFirst(5), String(good.dropFirst(5)), good + ",",
@@ -76,10 +76,10 @@ import Testing
             #expect(seen.status == 401, "\(wrong)")
         }
         for (name, forged) in [
-            ("root", ProfileTests.signed(SampleRecords.digest(1))),
-            ("network", ProfileTests.signed(network: .zero)),
-            ("old", ProfileTests.signed(time: 1_700_000_000 - 301)),
-            ("early", ProfileTests.signed(time: 1_700_000_000 + 301)),
+            ("root", try ProfileTests.signed(SampleRecords.digest(1))),
+            ("network", try ProfileTests.signed(network: .zero)),
+            ("old", try ProfileTests.signed(time: 1_700_000_000 - 301)),
+            ("early", try ProfileTests.signed(time: 1_700_000_000 + 301)),
             ("time", good.replacing("time=1700000000", with: "time=1700000001")),
         ] {
             let seen = try await ProfileTests.get(ProfileTests.root, by: forged)
@@ -98,9 +98,9 @@ import Testing
     private static func signed(
         _ root: Digest = ProfileTests.root, network: Digest = SampleRecords.digest(0xee),
         time: UInt64 = 1_700_000_000
-    ) -> String {
-        ProfileRequest(
-            root: root, time: Timestamp(time), network: network, signedBy: .sample
+    ) throws -> String {
+        try ProfileRequest(
+            root: root, time: Timestamp(time), network: network, signedBy: SigningKey.sample
         ).authorization
     }
 

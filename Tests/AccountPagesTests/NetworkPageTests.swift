@@ -37,7 +37,8 @@ struct NetworkPageTests {
             "Kenya 1,650 Atlas 1 Jun 2026 In force Kenya", "Pending Cancel",
         ]) { NetworkView(model: model).page }
         try expectPage(has: ["New Audit (A9) can do nothing"]) {
-            try Sample.page(NetworkView.confirmSuspension(of: account, FormValues()))
+            try Sample.page(
+                NetworkView.confirmSuspension(of: account, FormValues(), hasSharedControl: false))
         }
     }
 

@@ -95,7 +95,7 @@ struct ResponseTests {
             AnyResource(.recall(entry)), AnyResource(.holders(ofRecall: entry)),
             AnyResource(list: .recalls(producer: account)),
             AnyResource(.inspection(entry)), AnyResource(.visits(ofInspection: entry)),
-            AnyResource(list: .inspections(inspector: account)),
+            AnyResource(list: .inspections(inspector: account)), AnyResource(list: .openProposals),
             AnyResource(list: .threads([entry])),
             AnyResource(list: .deliveries(to: entry, by: account)),
         ]

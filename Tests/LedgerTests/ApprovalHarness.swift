@@ -11,7 +11,7 @@ extension LedgerHarness {
     static func production(_ change: (inout ProtoParameters) -> Void = { _ in }) throws
         -> LedgerHarness
     {
-        var parameters = GenesisDocument.newParameters.forProduction(from: Timestamp(1))
+        var parameters = GenesisDocument.newParameters.requiringApprovals(from: Timestamp(1))
         change(&parameters)
         var ledger = try Inhabited.network(parameters: parameters)
         for name in ["auditor", "metering"] {

@@ -269,7 +269,7 @@ struct ApprovalTests {
         try ledger.expect(.rulesNotInForce, approval, by: .auditor)
         let rows = march(1...1, of: 1, 1)
         try ledger.expect(.rulesNotInForce, Sample.mint(0, for: 3), by: .auditor, reads: rows)
-        let parameters = ledger.execution.context.parameters.forProduction(from: ledger.now)
+        let parameters = ledger.execution.context.parameters.requiringApprovals(from: ledger.now)
         let change = Action.setParameters(.with { $0.parameters = parameters })
         try ledger.expect(.parametersInvalid, change, by: .initiative)
     }

@@ -23,8 +23,8 @@ struct ConsentTests {
     private func consented(
         _ action: Action, by names: [String] = ["one", "two"], network: Digest? = nil,
         for seconds: UInt64 = 30 * secondsPerDay
-    ) -> Action {
-        action.consented(
+    ) throws -> Action {
+        try action.consented(
             by: names.map { key($0) }, network: network ?? ledger.network, account: AccountID(4),
             notAfter: Timestamp(ledger.now.rawValue + seconds))
     }
@@ -32,7 +32,7 @@ struct ConsentTests {
     @Test("Each new key consents, for one network and account and until a second", arguments: 0...1)
     mutating func table(index: Int) throws {
         let action = Self.actions[index]
-        let table: [(Action, RefusalCode?)] = [
+        let table: [(Action, RefusalCode?)] = try [
             (consented(action, for: 31 * secondsPerDay), nil), (action, .newKeyMustSign),
             (consented(action, for: 31 * secondsPerDay + 1), .consentInvalid),
             (consented(action, network: .zero), .consentInvalid),
@@ -41,7 +41,7 @@ struct ConsentTests {
         for names in [[], ["one"], ["two", "one"], ["one", "one"], ["one", "two", "two"]] {
             try ledger.expect(.consentInvalid, consented(action, by: names), by: .aggregator)
         }
-        let valid = consented(action)
+        let valid = try consented(action)
         try ledger.expect(.consentInvalid, valid, by: .initiative)
         try ledger.expect(.notAuthorised, valid, by: Party(account: 4, keys: ["one"]))
         try ledger.advance(30 * secondsPerDay)
@@ -63,7 +63,7 @@ struct ConsentTests {
             (1, { $0.changeKeys.remove = [publicKey("aggregator")] }),
         ]
         for (index, edit) in edits {
-            var body = ledger.body(consented(Self.actions[index]), as: 4)
+            var body = try ledger.body(consented(Self.actions[index]), as: 4)
             edit(&body)
             try ledger.expect(.consentInvalid, try #require(body.action), by: .aggregator)
         }
@@ -71,7 +71,7 @@ struct ConsentTests {
 
     @Test("A consent counts as signatures, and cannot bring removed keys back")
     mutating func once() throws {
-        let action = consented(Self.actions[1])
+        let action = try consented(Self.actions[1])
         try ledger.perform(action, by: .aggregator)
         #expect(ledger.execution.work.signatures == 3)
         try ledger.perform(

@@ -144,7 +144,8 @@ struct GoldenRecordTests {
             .submissionUnknown, .rowsInvalid, .rulesNotInForce, .saleInvalid, .claimedElsewhere,
             .aboveYearLimit, .correctionInvalid, .underSerial, .claimInvalid, .claimReplaced,
             .redemptionBound, .meterSignatureMissing, .reviewerLimitReached, .approvalMissing,
-            .recallInvalid, .replacementsOwed, .inspectionInvalid,
+            .recallInvalid, .replacementsOwed, .inspectionInvalid, .suspendedRecently,
+            .quorumAtRisk, .partyToDispute,
         ]
         let reservations = RefusalCode.allCases.filter { (624...636).contains($0.rawValue) }
         let first = RefusalCode.allCases.filter {
@@ -173,6 +174,7 @@ struct GoldenRecordTests {
                 "514 underSerial", "515 claimInvalid", "516 claimReplaced", "517 redemptionBound",
                 "623 rulesNotInForce", "811 reviewerLimitReached", "812 approvalMissing",
                 "813 recallInvalid", "814 replacementsOwed", "815 inspectionInvalid",
+                "816 suspendedRecently", "817 quorumAtRisk", "818 partyToDispute",
             ])
         #expect(Set(RefusalCode.allCases.map(\.sentence)).count == RefusalCode.allCases.count)
         let project = #filePath.split(separator: "/", omittingEmptySubsequences: false).dropLast(3)

@@ -90,7 +90,7 @@ extension GoldenTests {
 
     @Test("the signature of a consent")
     func consent() throws {
-        let action = SampleNetwork.registration("new", .buyer).consented(
+        let action = try SampleNetwork.registration("new", .buyer).consented(
             by: [key("new")], network: .zero, account: .initiative, notAfter: time("2027-03-01"))
         let found = Digest.sha256(Array(try #require(action.consent).canonicalBytes)).hex
         #expect(found == "813de227a63b7499c35a3538e26527c48cd52e5e3cb419935ec4872480182375")

@@ -55,6 +55,23 @@ extension RefusalExamples {
             ledger = try .sold()
             try ledger.perform(Sample.finding(.confirmed, of: [1], in: 1), by: .auditor)
         },
+        .suspendedRecently: { ledger in
+            ledger = try .consortium()
+            try ledger.perform(Consortium.suspend(5), by: .initiative)
+            try ledger.wait(Consortium.week)
+            try ledger.perform(Consortium.suspend(5), by: .initiative)
+        },
+        .quorumAtRisk: { ledger in
+            ledger = try .consortium(operators: [nil, "south"])
+            try ledger.perform(Consortium.suspend(2), by: .initiative)
+        },
+        .partyToDispute: { ledger in
+            ledger = try .consortium()
+            let sale = try ledger.sell(to: Consortium.members[1])
+            let number = try ledger.perform(Sample.settle(sale, .deliver), by: .initiative)
+            try ledger.wait(Consortium.week)
+            try ledger.vote(number, by: 2)
+        },
         .replacementsOwed: { ledger in
             ledger = try .sold()
             try ledger.recall([serials(1, 60)])

@@ -41,11 +41,11 @@ struct RulesNumberTests {
         var ledger = try Inhabited.network(rules: rules)
         let asked = try ledger.apply(Reserving.reserve(1...2), as: 5, by: "buyer")
         try ledger.suspend(6)
-        let consented = [
+        let consented = try [
             SampleNetwork.registration("new", .buyer),
             .changeKeys(.with { $0.add = [SampleNetwork.grant("new")] }),
         ].map {
-            $0.consented(
+            try $0.consented(
                 by: [key("new")], network: ledger.network, account: .initiative,
                 notAfter: ledger.now)
         }

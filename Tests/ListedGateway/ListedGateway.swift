@@ -115,6 +115,7 @@ extension ListedGateway {
             listedVerifications, listedOffers, listedCertificates, listedAttestors,
             [PolicyRecord(effective: Timestamp(0), value: .initial)], [SampleMarket.document],
             [SampleMarket.sale], [SampleMarket.recall], [SampleMarket.inspection],
+            [SampleMarket.proposal],
         ]
         return lists.joined().compactMap { $0 as? Item }
     }

@@ -27,6 +27,17 @@ package struct SampleMarket: MarketGateway, DocumentGateway {
             $0.opened = 1_640_000_000
         }, at: Timestamp(1_640_000_000))
 
+    static let proposal = ProposalRecord(
+        entry: LogIndex(16),
+        value: .with {
+            $0.proposer = 2
+            $0.body.suspendAccount.account = 3
+            $0.status = .open
+            $0.approvals = [2]
+            $0.opens = 1_640_000_000
+            $0.expires = 1_641_000_000
+        })
+
     static let inspection = InspectionRecord(
         entry: LogIndex(15),
         value: .with {

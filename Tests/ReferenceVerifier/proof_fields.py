@@ -212,7 +212,7 @@ MESSAGES = {
         5: ("revoke", "bool"), 6: ("first_day", "u64"), 7: ("checked_meters", "bool"),
     },
     "ReplaceTakeoverKey": {
-        1: ("account", "u64"), 2: ("key", "bytes"), 3: ("allows_recovery", "bool"),
+        1: ("account", "u64"), 2: ("key", "bytes"), 3: ("allows_recovery", "bool"), 4: ("legal_name", "text"),
     },
     "Inspect": {
         1: ("step", "enum"), 2: ("inspection", "u64"), 3: ("commitment", "bytes"), 4: ("document", "u64"),
@@ -319,6 +319,7 @@ MESSAGES = {
         34: ("sale_changed", "SaleChanged"), 35: ("document_reviewed", "DocumentReviewed"),
         36: ("suspension_changed", "SuspensionChanged"), 37: ("recovery_changed", "RecoveryChanged"),
         38: ("recall_changed", "RecallChanged"), 39: ("inspection_changed", "InspectionChanged"),
+        40: ("proposal_changed", "ProposalChanged"),
     },
     "AuthorityValue": {
         1: ("account", "u64"), 2: ("name", "text"), 3: ("vote_key", "bytes"), 4: ("tls_key", "bytes"),
@@ -351,6 +352,7 @@ MESSAGES = {
         13: ("minimum_block_interval_milliseconds", "u64"), 14: ("heartbeat_milliseconds", "u64"),
         15: ("rules", "u64"), 16: ("expectation_sigmas_ppm", "u64"), 17: ("approvals_from", "u64"),
         18: ("account_allowance_wh", "u64"), 19: ("sponsor_allowance_wh", "u64"), 20: ("reviewer_watts", "u64"),
+        21: ("shared_control", "u64"),
     },
     "Yield": {
         1: ("kwh_per_kwp", "u64"), 2: ("month_factors_ppm", "packed"), 3: ("source", "text"),
@@ -534,6 +536,10 @@ MESSAGES = {
     },
     "InspectionChanged": {
         1: ("inspection", "u64"), 2: ("step", "enum"), 3: ("next_block", "bytes"),
+    },
+    "ProposalChanged": {
+        1: ("proposal", "u64"), 2: ("status", "enum"), 3: ("approvals", "u32"), 4: ("quorum", "u32"),
+        5: ("opens", "u64"), 6: ("expires", "u64"), 7: ("emergency", "bool"),
     },
     "SampledDevice": {
         1: ("device", "u64"), 2: ("draws", "u32"), 3: ("watt_hours", "u64"),

@@ -8,17 +8,34 @@ ACTIVE, LISTED = 1, 2
 DELIVER, CANCEL = 2, 3
 
 
+def is_of_proposal(entry):
+    """From version 9 on: whether an entry proposes to settle a sale, or approves a proposal."""
+    approval = entry["body"]["approve_authority_change"]
+    number = entry["index"] if entry["actions"] == ["settle_sale"] else approval["change"] if approval else None
+    return any(told["proposal_changed"] and told["proposal_changed"]["proposal"] == number
+               for told in entry["receipt"]["events"])
+
+
 def sale_movement(entry, change, by_index):
-    """The movement that an `open_sale` or a `settle_sale` permits."""
+    """The movement that an `open_sale`, a `settle_sale` or the approval of one permits."""
     body = entry["body"]
-    signer, settled = body["account"], body["settle_sale"]
+    signer, settled, proposal = body["account"], body["settle_sale"], None
+    if entry["actions"] == ["approve_authority_change"]:
+        proposal = by_index.get(body["approve_authority_change"]["change"])
+        need(proposal and proposal["index"] < entry["index"] and proposal["actions"] == ["settle_sale"]
+             and is_of_proposal(proposal), "no proposal")
+        settled = proposal["body"]["settle_sale"]
     if not settled:
         return Movement(9, ranges(body["open_sale"]["ranges"]), signer, {ACTIVE}, LISTED)
     opening = by_index.get(settled["sale"])
     need(opening and opening["index"] < entry["index"] and opening["actions"] == ["open_sale"], "no sale")
     seller, sale = opening["body"]["account"], opening["body"]["open_sale"]
     need(all(lot["entry"] == opening["index"] for lot in change["consumed"]), "lots outside the sale's escrow")
-    need(signer in (seller, sale["buyer"], INITIATIVE), "settled by a stranger")
+    if proposal:
+        members = {proposal["body"]["account"], signer}
+        need(len(members) == 2 and members.isdisjoint((seller, sale["buyer"])), "decided by one account or a party")
+    else:
+        need(signer in (seller, sale["buyer"], INITIATIVE) and not is_of_proposal(entry), "settled by a stranger")
     if settled["step"] == CANCEL:
         return Movement(11, ranges(sale["ranges"]), seller, {LISTED}, ACTIVE)
     need(settled["step"] == DELIVER and signer != sale["buyer"], "not delivered by the seller or the initiative")

@@ -10,7 +10,7 @@ from proof_axes import (
     meeting, missing, movement, parts_of, ranges, run_with, sides_of, span_of, touched)
 from proof_pieces import ACCOUNT, MESSAGES, decode, need, numbers, u64
 from proof_recalls import MARKS, OPEN, REPLACE, replacement
-from proof_sales import INITIATIVE, sale_movement
+from proof_sales import INITIATIVE, is_of_proposal, sale_movement
 
 ATTESTING = 16
 # As in `verify_proofs.ROLES`. Who takes another's attestation back does so as an admin.
@@ -33,6 +33,8 @@ CORRECTION = 4
 def role_for(entry):
     """The role that an action needs (None: any key will do), and whether only by a key of the account itself."""
     action, body = entry["actions"][0], entry["body"]
+    if is_of_proposal(entry):
+        return 1, True
     if action == "issue":
         return None, True
     if action == "revoke_attestation":
@@ -127,7 +129,9 @@ class VerifiedEnergy:
         """What an event of an entry may do."""
         index, account, name = entry["index"], entry["body"]["account"], entry["actions"][0]
         body = entry["body"][name]
-        if name in ("open_sale", "settle_sale"):
+        if name == "approve_authority_change":
+            self.explaining.add(body["change"])
+        if name in ("open_sale", "settle_sale", "approve_authority_change"):
             return sale_movement(entry, change, self.by_index)
         if name == "recall":
             self.explaining.add(body["recall"])

@@ -18,7 +18,7 @@ extension LedgerOracle {
                 expect(requests.insert(action.request).inserted, "a request opened two sales")
                 open[applied.index.rawValue] = body
             }
-            guard case .settleSale(let action) = body.action else { continue }
+            guard case .settleSale(let action) = decidedAction(of: applied) else { continue }
             expect(open[action.sale] != nil, "a closed sale was settled")
             guard action.step != .paid, let sale = open.removeValue(forKey: action.sale) else {
                 continue
@@ -52,7 +52,7 @@ extension LedgerOracle {
     func auditSuspensions() {
         var suspended: Set<UInt64> = []
         for applied in history {
-            if case .suspendDevice(let action) = applied.transaction.body.action {
+            if case .suspendDevice(let action) = decidedAction(of: applied) {
                 suspended.remove(action.device)
                 if action.reason != .unspecified { suspended.insert(action.device) }
             }
@@ -64,7 +64,17 @@ extension LedgerOracle {
                 suspended.isDisjoint(with: devices.map(\.rawValue)),
                 "a suspended device gained energy")
         }
-        let stored = leaves.keys.filter { $0.kind == .suspension && $0.word0 == 1 }
-        expect(Set(stored.map(\.word1)) == suspended, "other devices are suspended")
+        let stored = all(.suspension, ProtoSuspensionValue.self) { $0.word0 == 1 }
+            .filter { $0.value.lapses == 0 }
+        expect(Set(stored.map(\.key.word1)) == suspended, "other devices are suspended")
+    }
+
+    /// L56: a proposal's action counts with the approval that carries it out.
+    private func decidedAction(of applied: AppliedTransaction) -> Action? {
+        let changes = applied.receipt.events.map(\.proposalChanged)
+        if let decided = changes.first(where: { $0.status == .carriedOut }) {
+            return history.first { $0.index.rawValue == decided.proposal }?.transaction.body.action
+        }
+        return changes.contains { $0.status == .open } ? nil : applied.transaction.body.action
     }
 }

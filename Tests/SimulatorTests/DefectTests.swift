@@ -16,6 +16,7 @@ import Testing
         scenario.checksStandstill = true
         scenario.submissions = 12
         scenario.sells = defect.map(Self.ofMarket.contains) ?? true
+        scenario.sharesControl = defect == .unapprovedYield
         scenario.defect = defect
         scenario.stopsAtFirstFault = false
         return scenario

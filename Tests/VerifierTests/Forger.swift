@@ -45,7 +45,9 @@ struct Forger {
     var header: ProtoHeader
     private let original: ProofFile
 
-    private static let signers = ["initiative", "developer", "buyer", "agent"].map { key($0) }
+    private static let signers = ["initiative", "developer", "buyer", "agent", "east", "west"].map {
+        key($0)
+    }
 
     init(_ file: ProofFile) throws {
         original = file

@@ -126,7 +126,7 @@ extension ProofChain {
         var chain = try ProofChain()
         var parameters = GenesisDocument.localParameters
         parameters.rules = 9
-        parameters = parameters.forProduction(from: Timestamp(1))
+        parameters = parameters.requiringApprovals(from: Timestamp(1))
         parameters.accountAllowanceWh = 5_000
         let change = Action.setParameters(.with { $0.parameters = parameters })
         try chain.make([chain.network.signed(change, as: 1, by: "initiative")])

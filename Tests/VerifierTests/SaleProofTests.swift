@@ -1,6 +1,8 @@
 import Foundation
 import Ledger
+import Merkle
 import Primitives
+import Replica
 import SampleNetworks
 import SwiftProtobuf
 import Testing
@@ -131,6 +133,45 @@ struct SaleProofTests {
         Defect(name: "an expired consent", step: .signatures) { $0[2].receipt.time += 1 },
     ]
 
+    @Test("A quorum's delivery is proved with its proposal, and by two outside accounts")
+    func quorum() throws {
+        var chain = try ProofChain.selling()
+        var parameters = GenesisDocument.localParameters
+        parameters.rules = 9
+        parameters.sharedControl = 1
+        try chain.act(.setParameters(.with { $0.parameters = parameters }), as: 1)
+        let sale = try #require(try chain.proof(31, 32).entries.last?.index)
+        let proposal = chain.replica.head.frontier.size
+        try chain.act(Sample.settle(sale, .deliver), as: 2, after: 60)
+        for member: UInt64 in [3, 4] {
+            try chain.act(Sample.approve(proposal), as: member, after: 60)
+        }
+        let (file, statement) = try chain.prove(chain.range(31, 32), keepingIn: "sales")
+        #expect(file.version == .ninth && statement.steps.last?.to == AccountID(6))
+        var partial = file
+        partial.entries.removeAll { $0.index == proposal }
+        #expect(!chain.report(partial.bytes).holds)
+        let approval = proposal + 2
+        let defects: [Defect] = [
+            Defect(name: "the buyer approves", step: .lineage) {
+                $0.sign(approval, as: 6, roles: .admin)
+            },
+            Defect(name: "the proposer approves alone", step: .lineage) {
+                $0.sign(approval, as: 2, roles: .admin)
+            },
+            Defect(name: "an approval by a trading key", step: .keys) { $0.sign(approval, as: 4) },
+            Defect(name: "a proposal to cancel delivers", step: .lineage) {
+                $0[proposal].body.settleSale.step = .cancel
+            },
+        ]
+        for defect in defects {
+            var forger = try Forger(file)
+            try defect.make(&forger)
+            try chain.expect(defect.step, try forger.file(), defect.name)
+        }
+        try chain.remove()
+    }
+
     @Test("Forged sales and consents fail in their step")
     func forgeries() throws {
         let chain = try ProofChain.selling()
@@ -167,11 +208,12 @@ extension ProofChain {
     private static let switched = Sample.beginning / 1_000 + 3_600
 
     fileprivate mutating func act(
-        _ action: Action, as account: UInt64, and others: [String] = [], reads: [ReadRow] = []
+        _ action: Action, as account: UInt64, and others: [String] = [], reads: [ReadRow] = [],
+        after seconds: UInt64 = 0
     ) throws {
-        let name = [5: "developer", 6: "buyer"][account] ?? "initiative"
+        let name = ["initiative", "east", "south", "west", "developer", "buyer"][Int(account) - 1]
         let bytes = network.signed(action, as: account, by: [name] + others, reads: reads)
-        try make([bytes], now: Self.switched * 1_000)
+        try make([bytes], now: (Self.switched + seconds) * 1_000)
     }
 
     /// Five paid sales from A5 to A6, of D-RECs 1, 2, 4 and 5 of each ten. The fourth stays open.
@@ -186,7 +228,7 @@ extension ProofChain {
         try chain.act(Sample.registration("developer", .developer), as: 1, and: ["developer"])
         let buyer = Sample.registration("buyer", .buyer) { $0.keys.append(Sample.grant("clerk")) }
         try chain.act(
-            buyer.consented(
+            try buyer.consented(
                 by: [key("buyer"), key("clerk")], network: chain.network.network,
                 account: .initiative, notAfter: Timestamp(switched)), as: 1)
         try chain.act(

@@ -12,8 +12,8 @@ struct WorldTests {
     private static let isQuick = environment["DREC_TIER"] == "quick"
 
     /// `DREC_WORLD_SEEDS` is a seed or a range, such as `1001..6000`.
-    private static func seeds() throws -> ClosedRange<UInt64> {
-        guard let chosenSeeds else { return TestTier.seeds(3) }
+    static func seeds(usually count: UInt64 = 3) throws -> ClosedRange<UInt64> {
+        guard let chosenSeeds else { return TestTier.seeds(count) }
         let ends = chosenSeeds.components(separatedBy: "..").map { UInt64($0) }
         guard ends.count <= 2, let first = ends[0], let last = ends[ends.count - 1], first <= last
         else { throw WorldError("DREC_WORLD_SEEDS must be a number or a range, such as 1..100") }

@@ -69,7 +69,7 @@ extension OpenAPI {
         AccountTotals.fields.type, ClientRecord.pageFields.type, FleetPage.fields.type,
         RecallRecord.fields.type, RecallScope.fields.type,
         InspectionRecord.fields.type, InspectionRecord.visitFields.type,
-        InspectionCoverage.fields.type,
+        InspectionCoverage.fields.type, ProposalRecord.fields.type,
         ThreadRecord.fields.type, MarketResults.fields.type, SupplyQuery.answer.type,
         EnergyAnswers.delivery.type,
     ])

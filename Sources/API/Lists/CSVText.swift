@@ -25,7 +25,7 @@ package enum CSVText {
         "Device": ["countsFrom", "predecessor", "buyer", "successor", "meterClaimedUntil"]
             + oversight,
         "Account": oversight + ["recovery"], "ReservedDevice": ["suspended"],
-        "Reservation": ["localDays"],
+        "Reservation": ["localDays"], "AuthorityChange": ["proposer"],
     ]
 
     /// Members that only the response for a single item has.

@@ -74,7 +74,15 @@ struct MembersView {
             ["votes": votes, "needed": model.set?.quorum ?? 0, "day": HTML.day(change.effective)])
         return .card(
             tr("Proposal {number}", ["number": "#\(change.change)"]), note: note,
-            "\(change.changes.map(describe))\(vote(change))")
+            "\(change.changes.map(describe))\(vote(change))\(withdrawal(change))")
+    }
+
+    private func withdrawal(_ change: V1.AuthorityChange) -> HTML {
+        guard change.proposer ?? .initiative == model.viewer, change.status != .fixed else {
+            return .empty
+        }
+        return .button(
+            tr("Withdraw the proposal"), .network, ["do": "withdraw", "change": "\(change.change)"])
     }
 
     private func describe(_ change: V1.SeatChange) -> HTML {

@@ -2,6 +2,7 @@ import Catalogue
 import Client
 import Custody
 import FormData
+import Ledger
 import Localization
 import Markup
 import PortalKit
@@ -16,10 +17,12 @@ struct NetworkView {
     var problems: [String: String] = [:]
     var notice = HTML.empty
     var members: HTML = .empty
+    var hasSharedControl: Bool = false
 
     var page: PortalPage {
         Self.page(
-            "\(notice)\(members)\(accounts)\(HTML.columns(statusForm, yieldForm))\(yields)",
+            "\(notice)\(members)\(accounts)\(HTML.columns(statusForm, yieldForm))"
+                + PowerPage.menu(hasSharedControl: hasSharedControl) + yields,
             subtitle: tr("Approve accounts, and set how much energy devices can report."),
             hasProblems: !problems.isEmpty)
     }
@@ -130,12 +133,27 @@ struct NetworkView {
                 values.html([.account(), action, form.field(.reason), note], problems)))
     }
 
-    static func confirmSuspension(of account: V1.Account, _ values: FormValues) -> PortalAnswer {
-        ConfirmationPage.page(
-            tr(
-                "{name} ({id}) can do nothing until you reactivate the account.",
-                ["name": HTML(user: account.name), "id": account.id.description]),
-            values, to: .network, tr("Yes, suspend the account"), place: .network,
+    static func confirmSuspension(
+        of account: V1.Account, _ values: FormValues, hasSharedControl: Bool
+    ) -> PortalAnswer {
+        let name: HTML = HTML(user: account.name)
+        let id: String = account.id.description
+        let consequence: HTML =
+            if !hasSharedControl {
+                tr(
+                    "{name} ({id}) can do nothing until you reactivate the account.",
+                    ["name": name, "id": id])
+            } else if account.kind.mayHoldSeats {
+                tr(
+                    "{name} ({id}) is suspended once the members approve.",
+                    ["name": name, "id": id])
+            } else {
+                tr(
+                    "{name} ({id}) can do nothing for a week, or longer if the members approve.",
+                    ["name": name, "id": id])
+            }
+        return ConfirmationPage.page(
+            consequence, values, to: .network, tr("Yes, suspend the account"), place: .network,
             isGrave: true)
     }
 

@@ -140,8 +140,8 @@ extension RefusalCode {
         case .setSizeInvalid: Phrase("There must be 1 to 50 authorities.")
         case .notShown: Phrase("The newcomer has not presented these keys recently.")
         case .notCaughtUp: Phrase("The newcomer's node is too far behind the network.")
-        case .tooManyChanges: Phrase("Too many authority changes are open.")
-        case .authorityChangeUnknown: Phrase("There is no open authority change of this number.")
+        case .tooManyChanges: Phrase("Too many proposals are open.")
+        case .authorityChangeUnknown: Phrase("There is no open proposal of this number.")
         case .notAnAuthority: Phrase("The account is not one of the current authorities.")
         case .alreadyApproved: Phrase("The account has already approved the change.")
         case .changeFixed: Phrase("The change is final, because the end of the epoch is fixed.")
@@ -247,6 +247,10 @@ extension RefusalCode {
         case .inspectionInvalid: Phrase("This account cannot take this step of the inspection now.")
         case .recallInvalid: Phrase("This account cannot take this step of the recall now.")
         case .replacementsOwed: Phrase("The producer must first replace recalled certificates.")
+        case .suspendedRecently: Phrase("Your last suspension of it ended less than 30 days ago.")
+        case .quorumAtRisk:
+            Phrase("One member could then decide alone, or the active members not at all.")
+        case .partyToDispute: Phrase("A party to the sale or the reservation cannot vote on it.")
         }
     }
 }

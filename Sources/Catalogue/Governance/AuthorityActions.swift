@@ -13,15 +13,15 @@ package enum AuthorityActions {
     }
 
     static let approve = Action(
-        AnyAction.approveAuthorityChange, Phrase("Approve an authority change"),
-        sentence: Phrase("{who} approved an authority change")
+        AnyAction.approveAuthorityChange, Phrase("Approve a proposal"),
+        sentence: Phrase("{who} approved a proposal")
     ) {
         Field("change", "Change", .entry) { $0.change }
     }
 
     package static let withdraw = Action(
-        AnyAction.withdrawAuthorityChange, Phrase("Withdraw an authority change"),
-        sentence: Phrase("{who} withdrew a proposal of authorities")
+        AnyAction.withdrawAuthorityChange, Phrase("Withdraw a proposal"),
+        sentence: Phrase("{who} withdrew a proposal")
     ) {
         Field(
             "change", "Change", .entry, at: \.change,

@@ -88,6 +88,7 @@ extension AuthorityChange: Described {
         Field("refusal", "Why it lapsed", .optional(.text), about: "A refusal's name.") {
             RefusalCode(rawValue: UInt16(truncatingIfNeeded: $0.value.refusal))?.name
         }
+        Field("proposer", "Proposed by", .account) { $0.proposer.rawValue }
     }
 }
 

@@ -54,4 +54,16 @@ package enum GovernanceEvents {
         Field("effective", "In force from", .time) { $0.effective }
         Field("cancelled", "Cancelled", .flag) { $0.cancelled }
     }
+
+    static let proposalChanged: Event<ProtoProposalChanged> = Event<ProtoProposalChanged>(
+        .proposalChanged, Phrase("Proposal changed"), .governance
+    ) {
+        Field("proposal", "Proposal", .entry) { $0.proposal }
+        Field("status", "Status", .choice) { $0.status }
+        Field("approvals", "Approvals", .small) { $0.approvals }
+        Field("quorum", "Approvals needed", .small) { $0.quorum }
+        Field("opens", "Voting opens", .time) { $0.opens }
+        Field("expires", "Voting ends", .time) { $0.expires }
+        Field("emergency", "In force while it is open", .flag) { $0.emergency }
+    }
 }

@@ -1,4 +1,4 @@
-import Localization
+package import Localization
 package import Wire
 
 /// One of the numbers that the network agrees on, for JSON, pages and verbs.
@@ -10,6 +10,8 @@ package struct NetworkParameter: Sendable {
     /// Whether it is left out where it is 0, and unknown to older nodes.
     package let isLater: Bool
     let field: Field<ProtoParameters>
+
+    package var label: Phrase { field.description.phrase }
 
     /// In JSON.
     package var name: String { field.description.name }
@@ -108,5 +110,8 @@ package struct NetworkParameter: Sendable {
             "reviewerWatts", Phrase("Capacity that a reviewer approves, a year"), \.reviewerWatts,
             scale: .watts, isLater: true,
             help: "Watts that one reviewer may approve in a UTC year; 0: no limit."),
+        Self(
+            "sharedControl", Phrase("Shared control (1: yes)"), \.sharedControl, isLater: true,
+            help: "1: the initiative's powers need a quorum of members; cannot be undone."),
     ]
 }

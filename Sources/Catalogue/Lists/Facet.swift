@@ -51,6 +51,7 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case saleStatus = 112
     case recallProducer = 120
     case inspector = 130
+    case proposalStatus = 140
     // What has a table of its own: these numbers are in no file.
     case deviceOwner = -1
     case transactionAccount = -2

@@ -129,6 +129,7 @@ extension NumberedItem {
 /// What records are put together from: the state, and what a store keeps beside it.
 package protocol RecordReader {
     var time: Timestamp { get }
+    var state: any StateReader { get }
     func oversight(of subject: OversightSubject) throws -> Oversight
     func message<Value: Message>(_ type: Value.Type, for key: StateKey) throws -> Value?
     /// Nil where the entry itself is not held.

@@ -40,6 +40,7 @@ package struct Oversight: Sendable {
         Field("by", "Suspended by", .account) { $0.account }
         Field("reason", "Reason", .choice) { $0.reason }
         Field("time", "Time", .time) { $0.time }
+        Field("lapses", "Lapses unless it is confirmed", Kind.time.later) { $0.lapses }
     }
 
     static let recovery: Fields<ProtoRecoveryValue> = Fields("Recovery") {

@@ -31,6 +31,7 @@ enum OversightActions {
         Field("account", "Account", .account) { $0.account }
         Field("key", "Next takeover key", .hashOrNone, about: "Null cancels.") { $0.key }
         Field("allowsRecovery", "Allows recovery", .flag) { $0.allowsRecovery }
+        Field("legalName", "Legal name", Kind.text.later { $0.isEmpty }) { $0.legalName }
     }
 
     static let reviewed: Event<ProtoDocumentReviewed> = Event<ProtoDocumentReviewed>(

@@ -61,7 +61,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .withdraw: "Withdraw a document. Nodes erase pages, papers and cases."
         case .approve: "Approve devices, held readings or a company, and issue what waited."
         case .reject: "Decline papers or reject held readings, with a reason."
-        case .suspend: "Suspend a device, as its owner's sponsor or as the initiative."
+        case .suspend: "Suspend a device, as its owner's sponsor, the initiative or a member."
         case .reinstate: "Lift a device's suspension."
         case .recover: "Name a takeover key that applies after 14 days, or allow recovery."
         case .veto: "Cancel a pending change of a takeover key."
@@ -121,7 +121,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .approve: [.devices, .from, .meters, .declineOthers, .note, .commitment, .revoke]
         case .reject: [.devices, .note]
         case .suspend: [.reason, .note]
-        case .recover: [.owner, .takeoverKey, .allowRecovery]
+        case .recover: [.owner, .takeoverKey, .allowRecovery, .name]
         case .veto: [.owner]
         case .openRecall: [.from, .until, .note, .to]
         case .confirmRecall: [.note, .confirmed]
@@ -136,6 +136,7 @@ package enum Procedure: String, CaseIterable, Sendable {
     /// The description of a field in a command's help and in OpenAPI.
     package func help(for field: RequestField) -> String {
         switch (self, field) {
+        case (.recover, .name): "With --owner A1: the legal name of the initiative's successor."
         case (.openRecall, .from): "The first day of the false readings; by default all are false."
         case (.openRecall, .until): "The day before which they end; by default they do not."
         case (.openRecall, .to): "A second reviewer, who can then read the case."

@@ -8,8 +8,8 @@ package protocol NumberedPages: StateReader {
     func accounts(in scope: TotalsQuery) throws -> [AccountID]
     /// The matching devices, newest first.
     func devices(matching filter: DeviceFilter, at time: Timestamp) throws -> [DeviceID]
-    /// The latest entry that may have changed the matches of a filter.
-    func latestDeviceChange() throws -> UInt64
+    /// Differs whenever the matches of a filter may have changed.
+    func devicesVersion() throws -> [UInt64]
     func deviceRecord(_ id: DeviceID, at time: Timestamp) throws -> DeviceRecord?
     func promises(of device: DeviceID, at time: Timestamp) throws -> [DevicePromise]
     /// The devices that are closed, suspended, attested or reserved in a period.

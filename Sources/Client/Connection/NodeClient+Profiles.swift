@@ -38,9 +38,9 @@ extension NodeClient {
     /// A profile that the node stores; nil if it has none or it was erased.
     ///
     /// - Parameter key: of the owner, a delegate or the initiative; others may not read it.
-    package func profile(root: Digest, by key: SigningKey) async throws -> [UInt8]? {
+    package func profile(root: Digest, by key: any AccountKey) async throws -> [UInt8]? {
         // Good for some minutes.
-        let request = ProfileRequest(
+        let request = try ProfileRequest(
             root: root, time: clock.now, network: try await network(), signedBy: key)
         let answer = try await send(
             .get, memberURL + MemberResource.profile(root), authorization: request.authorization)
@@ -50,11 +50,11 @@ extension NodeClient {
     }
 
     /// Erases a profile at its owner's request.
-    package func eraseProfile(root: Digest, by key: SigningKey) async throws {
+    package func eraseProfile(root: Digest, by key: any AccountKey) async throws {
         let payload = try await network().bytes + root.bytes
         let body: CanonicalJSON = [
             "publicKey": .string(key.publicKey.hex),
-            "signature": .string(key.sign(.profileErasure, payload).bytes.hex),
+            "signature": .string(try key.signature(.profileErasure, payload).bytes.hex),
         ]
         let answer = try await send(
             .post, memberURL + MemberResource.erasure(of: root), body: body.canonicalBytes,

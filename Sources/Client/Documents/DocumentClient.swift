@@ -50,10 +50,10 @@ package final class DocumentClient: Sendable {
     }
 
     private let client: NodeClient
-    private let key: SigningKey
+    private let key: any AccountKey
     private let known: Mutex<Node?> = Mutex(nil)
 
-    package init(_ client: NodeClient, key: SigningKey) {
+    package init(_ client: NodeClient, key: any AccountKey) {
         self.client = client
         self.key = key
     }
@@ -133,7 +133,7 @@ package final class DocumentClient: Sendable {
 
     private func authorization(_ purpose: HashTag, _ commitment: Digest) async throws -> String {
         let node: Node = try await node()
-        return ProfileRequest(
+        return try ProfileRequest(
             root: Document.requestRoot(purpose, commitment, node: node.node),
             time: client.clock.now,
             network: node.network, signedBy: key

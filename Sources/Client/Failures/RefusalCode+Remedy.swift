@@ -74,7 +74,7 @@ extension RefusalCode {
             Phrase("Check the entry's number.")
         case .underSerial, .notIssuedYet: Phrase("Contact the programme's registrar.")
         case .claimInvalid, .claimReplaced, .redemptionBound: Phrase("Plan the claim again.")
-        case .tooSoon: Phrase("Choose a later time.")
+        case .tooSoon: Phrase("Choose a later time, or wait until voting opens.")
         case .changeExists: Phrase("Cancel that change, or choose another time.")
         case .changeUnknown, .authorityChangeUnknown: Phrase("Check the list of pending changes.")
         case .tooManySeats: Phrase("Change the seats in several steps.")
@@ -125,6 +125,9 @@ extension RefusalCode {
         case .inspectionInvalid: Phrase("Check the inspection’s status and its deadline.")
         case .recallInvalid: Phrase("Check the recall’s status and its deadline.")
         case .replacementsOwed: Phrase("The recall’s page shows what is owed, and to whom.")
+        case .suspendedRecently: Phrase("Ask another member to suspend it.")
+        case .quorumAtRisk: Phrase("Add or reinstate a member first.")
+        case .partyToDispute: Phrase("The other members decide.")
         }
     }
 }

@@ -44,6 +44,7 @@ extension ProtoDeviceStatus: NamedCase {}
 extension ProtoDocumentKind: NamedCase {}
 extension ProtoInspectionStatus: NamedCase {}
 extension ProtoInspectionStep: NamedCase {}
+extension ProtoProposalStatus: NamedCase {}
 extension ProtoVisitOutcome: NamedCase {}
 extension ProtoEvidenceStep: NamedCase {}
 extension ProtoFrequency: NamedCase {}

@@ -55,7 +55,7 @@ extension AccountCommand {
             action.remove = try remove.map { try $0.bytes("--remove") }
             for file in files { try KeyFile.refusePublicKey(file, option: "FILE") }
             _ = (try signing.account(), try signing.signingKey())
-            let keys = try files.map { try KeyFile.loadOrCreate($0, option: "FILE") }
+            let keys = try files.map { try AccountKeys.loadOrCreate($0, option: "FILE") }
             action.add = keys.map { ProtoKeyGrant($0.publicKey, roles) }
             try await signing.submit(
                 .changeKeys(action), extraKeys: keys,
@@ -108,7 +108,7 @@ extension AccountCommand {
             }
             let id = try signing.account()
             _ = try signing.signingKey()
-            let key = try KeyFile.loadOrCreate(newKey, option: "--new-key")
+            let key = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             action.keys = [ProtoKeyGrant(key.publicKey, .all)]
             try await signing.submit(
                 .takeOver(action), extraKeys: [key],

@@ -42,10 +42,10 @@ extension AccountCommand {
             let granted: KeyRoles = try roles.map { try KeyRoles(naming: $0, "--roles") } ?? .all
             let network: Digest = try await node.client.network()
             let recipient: V1.Account = try await node.client.get(.account(to))
-            let key: SigningKey = try KeyFile.loadOrCreate(newKey, option: "--new-key")
+            let key: any AccountKey = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             let grants: [ProtoKeyGrant] = [ProtoKeyGrant(key.publicKey, granted)]
             registration?.keys = grants
-            let file: RequestFile = RequestFile(
+            let file: RequestFile = try RequestFile(
                 registration.map { .registerAccount($0) } ?? .changeKeys(.with { $0.add = grants }),
                 signedBy: key, for: to, network: network, at: node.client.clock.now)
             try NewFile.write(Array(file.text.utf8), to: out)

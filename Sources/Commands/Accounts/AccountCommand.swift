@@ -67,7 +67,7 @@ struct AccountCommand: AsyncParsableCommand {
             // Made last: wrong usage leaves no file behind.
             let signer = try signing.signer()
             try await KeptProfiles.deliverEarlier(signer)
-            let key = try KeyFile.loadOrCreate(newKey, option: "--new-key")
+            let key = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             action.keys = [ProtoKeyGrant(key.publicKey, .all)]
             try await KeptProfiles.keeping([document].compactMap { $0 }, signer) { kept in
                 let receipt = try await signing.submit(.registerAccount(action), extraKeys: [key])

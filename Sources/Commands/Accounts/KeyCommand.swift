@@ -10,13 +10,16 @@ struct KeyCommand: AsyncParsableCommand {
     struct New: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "new",
-            abstract: "Generate a key in a new private file.",
+            abstract: "Generate a key in a new private file, or on a hardware token.",
             discussion: "Example: drec key new developer.key")
-        @Argument(help: "The file; it must not exist.") var file: String
+        @Argument(help: "The file or a PKCS#11 URI; it must not exist.") var file: String
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            KeyCommand.show(try KeyFile.create(at: file), json: json)
+            let key: any AccountKey =
+                try TokenAddress.isOne(file)
+                ? TokenKey.open(file, creating: .always) : KeyFile.create(at: file)
+            KeyCommand.show(key, json: json)
         }
     }
 
@@ -25,15 +28,18 @@ struct KeyCommand: AsyncParsableCommand {
             commandName: "show",
             abstract: "Show the public key of a file.",
             discussion: "Example: drec key show developer.key")
-        @Argument(help: "The file.") var file: String
+        @Argument(help: "The file, or a PKCS#11 URI.") var file: String
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            KeyCommand.show(try KeyFile.load(file), json: json)
+            let key: any AccountKey =
+                try TokenAddress.isOne(file)
+                ? TokenKey.open(file, creating: .never) : KeyFile.load(file)
+            KeyCommand.show(key, json: json)
         }
     }
 
-    private static func show(_ key: SigningKey, json: Bool) {
+    private static func show(_ key: any AccountKey, json: Bool) {
         if json {
             Output.json(["publicKey": .string(key.publicKey.hex)])
         } else {

@@ -12,7 +12,7 @@ extension AuthorityCommand {
     struct Propose: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "propose",
-            abstract: "Propose a change of the authorities, as the initiative.",
+            abstract: "Propose a change of the authorities, as the initiative or a member.",
             discussion: """
                 A newcomer must have presented its keys first. If several accounts use the same \
                 name, prefix it with the account: A5/south. Options may be repeated, up to the \
@@ -66,7 +66,7 @@ extension AuthorityCommand {
     struct Approve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "approve",
-            abstract: "Approve a change of the authorities, as one of them.",
+            abstract: "Approve a change of the authorities, as pending approve does.",
             discussion: """
                 First the newcomers' claims are checked against the node at --public, which should \
                 be your own: the block that each named must be the one that this node has.
@@ -75,10 +75,10 @@ extension AuthorityCommand {
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The change, as authority list shows it.") var change: LogIndex
+        @OptionGroup var question: Question
 
         func run() async throws {
-            let approval = try await AuthorityApproval(of: change.rawValue, signing.client)
-            try await signing.submit(approval.action, reporting: progress)
+            try await PendingCommand.approve([change.rawValue], signing, question)
         }
     }
 
@@ -86,7 +86,7 @@ extension AuthorityCommand {
         static let action = AuthorityActions.withdraw
         static let configuration = CommandConfiguration(
             commandName: "withdraw",
-            abstract: "Withdraw a change of the authorities, as the initiative.",
+            abstract: "Withdraw a change of the authorities, as pending cancel does.",
             discussion: """
                 Until the block that ends the epoch is fixed.
 
@@ -100,54 +100,8 @@ extension AuthorityCommand {
         }
     }
 
-    private static func progress(_ event: V1.AuthorityChangeMoved) -> String {
+    static func progress(_ event: V1.AuthorityChangeMoved) -> String {
         "change #\(event.change)  \(event.status)  \(event.approvals) of "
             + "\(event.quorum.counted("approval")), not before \(event.effective)"
-    }
-}
-
-/// The keys that accounts have shown for seats, as the node reports them.
-struct ShownSeats {
-    private let joins: [V1.Join]
-
-    init(_ client: NodeClient) async throws {
-        joins = try await client.all(.authorityJoins).flatMap(\.joins)
-    }
-
-    /// `A5/south` or `south`.
-    static func parts(_ text: String) -> (account: AccountID?, name: String) {
-        let parts = text.split(separator: "/", maxSplits: 1).map(String.init)
-        guard parts.count == 2, let account = AccountID(argument: parts[0]) else {
-            return (nil, text)
-        }
-        return (account, parts[1])
-    }
-
-    /// - Throws: ``ClientFailure/failed(_:)`` unless exactly one account has shown it.
-    func seat(_ text: String) throws -> ProtoAuthorityValue {
-        let (account, name) = ShownSeats.parts(text)
-        let found = joins.map(\.seat).filter {
-            $0.name == name && $0.account == account ?? $0.account
-        }
-        guard let seat = found.first else {
-            throw ClientFailure.failed(
-                "nobody has shown keys for \(text); see drec authority join and joins")
-        }
-        guard found.count == 1 else {
-            let accounts = found.map { "\($0.account)/\(name)" }.joined(separator: ", ")
-            throw ClientFailure.failed("several have shown keys for \(name): \(accounts)")
-        }
-        return ProtoAuthorityValue(seat)
-    }
-}
-
-extension ProtoAuthorityValue {
-    fileprivate init(_ seat: V1.Seat) {
-        self.init()
-        account = seat.account.rawValue
-        name = seat.name
-        voteKey = Data(seat.voteKey.bytes)
-        tlsKey = Data(seat.tlsKey.bytes)
-        logKey = Data(seat.logKey.bytes)
     }
 }

@@ -24,7 +24,7 @@ struct BenchTrades: Sendable {
     init(
         _ signing: SigningOptions, range: String?, recipient: AccountID, wanted: Int
     ) async throws {
-        key = try signing.signingKey()
+        key = try signing.signer().storableKey()
         let account = try signing.account()
         let client = signing.client
         var body = ProtoTransactionBody()

@@ -34,7 +34,11 @@ extension YieldCommand {
                         + "switch first with drec parameters set --rules 7")
             }
             let latest = try await signer.client.latestYields()
-            let changes = table.filter { latest["\($0.country)"] != $0.value }.map { row in
+            let isShared: Bool = try await signer.client.parametersInForce().sharedControl > 0
+            let proposed: Set<String> = try await isShared ? proposedCountries(signer) : []
+            let changes = table.filter {
+                latest["\($0.country)"] != $0.value && !proposed.contains("\($0.country)")
+            }.map { row in
                 var action = ProtoSetYield()
                 action.country = row.country.description
                 action.effective = effective?.timestamp.rawValue ?? 0
@@ -43,9 +47,21 @@ extension YieldCommand {
             }
             try await signer.submit(all: changes, channel: .cli)
             let (set, same) = (UInt64(changes.count), UInt64(table.count - changes.count))
+            let done: String = isShared ? "proposed" : "set"
             signing.node.answer(
-                ["set": .unsigned(set), "unchanged": .unsigned(same)],
-                or: "\(set) set, \(same) unchanged")
+                .object([done: .unsigned(set), "unchanged": .unsigned(same)]),
+                or: "\(set) \(done), \(same) unchanged")
+        }
+
+        /// The countries for which the member has an open proposal, from an interrupted import.
+        private func proposedCountries(_ signer: Signer) async throws -> Set<String> {
+            let own = try await signer.client.all(.openProposals).filter {
+                $0.proposer == signer.account
+            }
+            let yields = own.map(\.values).filter {
+                $0.contains { $0.name == "kilowattHoursPerKilowattPeak" }
+            }
+            return Set(yields.joined().filter { $0.name == "country" }.map(\.new))
         }
     }
 }

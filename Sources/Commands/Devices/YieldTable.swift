@@ -1,3 +1,4 @@
+import CYields
 import Client
 import Intake
 package import Ledger
@@ -12,17 +13,23 @@ package enum YieldTable {
 
     /// - Returns: the yields in the order of their countries' codes.
     package static func yields(in path: String) throws -> [GenesisDocument.CountryYield] {
+        try TableFile.reading(path, yields(of:))
+    }
+
+    /// The table that comes with the program.
+    static func packaged() throws -> [GenesisDocument.CountryYield] {
+        try yields(of: TableFile(bytes: Array(String(cString: drec_packaged_yields()).utf8)))
+    }
+
+    private static func yields(of table: TableFile) throws -> [GenesisDocument.CountryYield] {
         var yields: [CountryCode: GenesisDocument.CountryYield] = [:]
-        try TableFile.reading(path) { table in
-            let rows = try NamedTable.rows(
-                of: table, requiring: ["country", "kwh_per_kwp", "source"],
-                freeText: "source")
-            for row in rows {
-                let yield = try yield(row)
-                guard yields.updateValue(yield, forKey: yield.country) == nil else {
-                    throw RowProblem(
-                        line: row.line, message: Phrase(verbatim: "\(yield.country) appears twice"))
-                }
+        let rows = try NamedTable.rows(
+            of: table, requiring: ["country", "kwh_per_kwp", "source"], freeText: "source")
+        for row in rows {
+            let yield = try yield(row)
+            guard yields.updateValue(yield, forKey: yield.country) == nil else {
+                throw RowProblem(
+                    line: row.line, message: Phrase(verbatim: "\(yield.country) appears twice"))
             }
         }
         return yields.values.sorted { $0.country < $1.country }

@@ -4,12 +4,13 @@ import Client
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 struct ParametersCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "parameters",
-        abstract: "Show the network's parameters and, as the initiative, change them.",
-        subcommands: [Show.self, Change.self])
+        abstract: "Show and change the network's parameters, quorum and fees.",
+        subcommands: [Show.self, Change.self, Policy.self])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -45,7 +46,7 @@ struct ParametersCommand: AsyncParsableCommand {
         }
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Change some parameters from a given time, as the initiative.",
+            abstract: "Change some parameters, as the initiative or by a member's proposal.",
             discussion: """
                 Parameters that you omit keep the value they have at that time.
 
@@ -59,7 +60,8 @@ struct ParametersCommand: AsyncParsableCommand {
             name: [.long, .customLong("although")],
             help: "With --rules, even if an authority's version does not support them.")
         var force = false
-        @Flag(help: "Require approvals in 180 days, with the allowances of a production network.")
+        @Flag(
+            help: "Shared control, a week's notice, a year of history, and approvals in 180 days.")
         var production = false
         @OptionGroup var question: Question
 
@@ -88,7 +90,7 @@ struct ParametersCommand: AsyncParsableCommand {
                         + "afterwards, or give an --effective time after it")
             }
             if before.rules < 7, rules ?? 0 >= 7 { try await listHoles() }
-            action.parameters = try production ? forProduction(before) : before
+            action.parameters = try await production ? forProduction(before) : before
             var changes: [String] = []
             for parameter in NetworkParameter.all {
                 let old = before[keyPath: parameter.value]
@@ -99,6 +101,7 @@ struct ParametersCommand: AsyncParsableCommand {
                 changes.append("\(Choice.hyphenated(parameter.option)) \(old) → \(new)")
             }
             action.effective = effective?.timestamp.rawValue ?? 0
+            if action.parameters.sharedControl > before.sharedControl { try await listDecisions() }
             try await signing.submit(.setParameters(action)) { (event: V1.GovernanceChanged) in
                 "from \(event.effective): \(changes.joined(separator: ", "))"
             }
@@ -111,15 +114,37 @@ struct ParametersCommand: AsyncParsableCommand {
             }
         }
 
-        private func forProduction(_ before: ProtoParameters) throws -> ProtoParameters {
+        private func forProduction(_ before: ProtoParameters) async throws -> ProtoParameters {
             guard rules ?? before.rules >= 9 else {
                 throw ValidationError("--production needs rules 9: add --rules 9")
             }
             let start =
                 effective?.timestamp.rawValue
                 ?? WallClock.command.now.rawValue + before.minimumDelaySeconds
+            let set: V1.AuthoritySet? = try await signing.client.first(.authorities)
+            let holdings = Dictionary(grouping: set?.authorities ?? [], by: \.account).values
             return before.forProduction(
-                from: Timestamp(start + ProtoParameters.approvalNoticeSeconds))
+                approvalsFrom: Timestamp(start + ProtoParameters.approvalNoticeSeconds),
+                isShared: holdings.allSatisfy { $0.count < set?.quorum ?? 0 })
+        }
+
+        /// Shared control leaves the initiative's earlier decisions in force.
+        private func listDecisions() async throws {
+            let client: NodeClient = signing.client
+            for account in try await client.all(.accounts(status: .suspended)) {
+                Output.note("suspended  \(account.id)  \(account.name)")
+            }
+            let entries: [V1.Transaction] = try await client.all(
+                .transactions(action: .suspendDevice))
+            let devices: Set<DeviceID> = Set(
+                entries.compactMap { $0.events.first(V1.SuspensionChanged.self)?.device })
+            for (id, device) in try await client.devices(Array(devices)).sorted(by: { $0.0 < $1.0 })
+            where device.suspension != nil {
+                Output.note("suspended  \(id)")
+            }
+            try await PendingCommand.everything(client).lines.forEach(Output.note)
+            try question.show(
+                "Shared control cannot be undone. Suspensions and scheduled changes stay valid.")
         }
 
         private func listHoles() async throws {
@@ -129,6 +154,52 @@ struct ParametersCommand: AsyncParsableCommand {
             try question.show(
                 "These holes have no owner under rules 7, so new energy may fill them. Issue the "
                     + "waiting entries before the switch if you can.")
+        }
+    }
+
+    struct Policy: DescribedCommand {
+        static var described: [DescribedOption] {
+            PolicySetting.all.map { DescribedOption(name: $0.name, help: "\($0.label).") }
+                + [DescribedOption(name: "treasury", help: "The account that gets the other fees.")]
+        }
+        static let configuration: CommandConfiguration = CommandConfiguration(
+            commandName: "policy", abstract: "Show or change the attestors' quorum and the fees.",
+            discussion: """
+                Without a setting it shows the latest ones. Those that you omit stay as they are.
+
+                Example: drec parameters policy --auditors 2 --buyer-fee 1.5 --key initiative.key \
+                --account A1
+                """)
+        @OptionGroup var signing: SigningOptions
+        @OptionGroup var given: DescribedOptions<Self>
+        @OptionGroup var question: Question
+
+        func run() async throws {
+            guard !given.texts.isEmpty else { return try await show() }
+            let request: Power.Request
+            do {
+                request = try await Power.policy.request({ given.texts[$0] }, signing.client)
+            } catch let problem as Power.Problem {
+                throw ValidationError("--\(Choice.hyphenated(problem.field)): \(problem.message)")
+            }
+            let changes: [String] = request.values.map {
+                "\($0.field.phrase): \($0.oldText ?? "") → \($0.newText)."
+            }
+            guard !changes.isEmpty else { throw ClientFailure.refused("these are the settings") }
+            try question.show(changes.joined(separator: " "))
+            try await signing.submit(request.action) { (event: V1.RouteChanged) in
+                "in force from \(event.effective)"
+            }
+        }
+
+        private func show() async throws {
+            let fields: [Power.Field] = try await Power.policy.fields(signing.client)
+            var members: [String: CanonicalJSON] = [:]
+            for field in fields { members[field.name] = .string(field.value) }
+            if signing.json { return Output.json(.object(members)) }
+            for field in fields {
+                Output.line("--\(Choice.hyphenated(field.name))  \(field.value)")
+            }
         }
     }
 

@@ -85,7 +85,7 @@ extension EACCommand {
                 return nil
             }
             return try await RegistryPapers(
-                of: files.devices, key: try KeyFile.load(key, option: "--key"),
+                of: files.devices, key: try AccountKeys.load(key, option: "--key"),
                 Output.client(publicURL: node.publicURL, memberURL: port.memberURL))
         }
 

@@ -19,7 +19,7 @@ struct RegistryPapers {
     private var files: [DeviceID: [(slot: String, path: String)]] = [:]
     private(set) var paths: [String] = []
 
-    init(of devices: [DeviceID: RegistryFiles.Device], key: SigningKey, _ client: NodeClient)
+    init(of devices: [DeviceID: RegistryFiles.Device], key: any AccountKey, _ client: NodeClient)
         async throws
     {
         (reader, self.devices) = (DocumentClient(client, key: key), devices)

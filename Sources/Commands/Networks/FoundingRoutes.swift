@@ -3,13 +3,13 @@ import Ledger
 import Primitives
 import Wire
 
-/// A new network's programmes, units and approvals. The initiative can also set them later.
+/// A new network's programmes, units and safe settings. The initiative can also set them later.
 struct FoundingRoutes: ParsableArguments {
     @Option(help: "CSV of registries' programmes, such as Genesis/programmes.csv.")
     var programmes: String?
     @Option(help: "EDM, the units of account, that the initiative has: all that will ever exist.")
     var units: UnitsArgument?
-    @Flag(help: "Issue energy beyond a small allowance only after a reviewer's approval.")
+    @Flag(help: "Shared control, a week's notice, approvals of energy, and yields by country.")
     var production = false
 
     /// The consequence of founding a network with or without approvals.
@@ -34,5 +34,13 @@ struct FoundingRoutes: ParsableArguments {
             routes.units = [share]
         }
         return routes
+    }
+}
+
+extension GenesisDocument {
+    /// Adds the packaged yields unless it has others.
+    mutating func useProductionSettings() throws {
+        useProductionParameters()
+        if yields.isEmpty { yields = try YieldTable.packaged() }
     }
 }

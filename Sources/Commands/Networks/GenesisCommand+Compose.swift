@@ -34,12 +34,15 @@ extension GenesisCommand {
             var document = try GenesisFile.document(
                 composing: requests, founded: founded?.timestamp ?? SystemClock.now,
                 yields: yields, routes: try founding.routes())
-            if founding.production { document.requireApprovals() }
+            if founding.production { try document.useProductionSettings() }
             let addresses = Dictionary(
                 requests.map { ($0.name, $0.address) },
                 uniquingKeysWith: { first, _ in first })
             try write(document, PeersFile(addresses.compactMapValues(PeerAddress.init(text:))))
             tell(document, addresses)
+            let safety: NetworkSafety = NetworkSafety(document)
+            Output.note("settings: \(safety.summary)")
+            safety.warn()
         }
 
         /// A file of addresses that is there stays, since its owner may have changed it.

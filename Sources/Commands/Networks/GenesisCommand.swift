@@ -33,13 +33,13 @@ struct GenesisCommand: AsyncParsableCommand {
         func run() async throws {
             var document = try GenesisFile.document(
                 name: name, legalName: legalName, country: country,
-                initiative: try KeyFile.load(initiativeKey, option: "--initiative-key")
+                initiative: try AccountKeys.load(initiativeKey, option: "--initiative-key")
                     .publicKey,
                 vote: try KeyFile.load(voteKey, option: "--vote-key").publicKey,
                 tls: try KeyFile.load(tlsKey, option: "--tls-key").publicKey,
                 log: try KeyFile.load(logKey, option: "--log-key").publicKey, yields: yields,
                 routes: try founding.routes())
-            if founding.production { document.requireApprovals() }
+            if founding.production { try document.useProductionSettings() }
             try GenesisFile.write(document, to: file)
             let answer: CanonicalJSON = [
                 "network": .string(name), "hash": .string(document.hash.hex),
@@ -115,6 +115,8 @@ struct GenesisCommand: AsyncParsableCommand {
             if !asked.isEmpty {
                 answer["asAsked"] = .array(members.map { .string($0.0.name) })
             }
+            let safety: NetworkSafety = NetworkSafety(document)
+            defer { safety.warn() }
             if json { return Output.json(.object(answer)) }
             Output.line("valid  \(document.hash)")
             for (authority, account) in zip(document.authorities, document.authorityAccounts) {
@@ -124,6 +126,7 @@ struct GenesisCommand: AsyncParsableCommand {
             for (authority, account) in members {
                 Output.line("as asked  \(account)  \(authority.name)")
             }
+            Output.note("settings: \(safety.summary)")
         }
     }
 }
@@ -164,6 +167,6 @@ package enum GenesisFile {
                     name: "authority-0", operatedBy: nil, voteKey: vote, tlsKey: tls,
                     logKey: log)
             ], parameters: GenesisDocument.newParameters,
-            yields: try yields.map(YieldTable.yields) ?? [], routes: routes)
+            yields: try yields.map { try YieldTable.yields(in: $0) } ?? [], routes: routes)
     }
 }

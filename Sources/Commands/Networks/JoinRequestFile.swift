@@ -18,21 +18,28 @@ package enum JoinRequestFile {
     }
 
     /// Makes a member's keys and its request in a new directory: `keys/account.key`,
-    /// `keys/vote.key`, `keys/tls.key`, `keys/log.key`, which stay there, and `join.json`, which
-    /// is for the initiative.
+    /// `keys/takeover.key`, `keys/vote.key`, `keys/tls.key` and `keys/log.key`, which are secret,
+    /// and `join.json`, which is for the initiative.
     ///
     /// Nothing is left behind where the request is wrong.
     package static func create(
         in directory: String, network: String, name: String, isInitiative: Bool,
-        legalName: String, country: CountryCode, address: String
+        legalName: String, country: CountryCode, address: String, accountKey: String? = nil
     ) throws -> JoinRequest {
         try NewFile.requireFree(directory)
-        let keys = try JoinRequest.Keys.random()
-        let request = JoinRequest(
+        let keys = try JoinRequest.Keys.random(withTakeoverKey: true)
+        var request = JoinRequest(
             network: network, name: name, isInitiative: isInitiative, legalName: legalName,
             country: country, address: address, keys: keys)
         if let violation = request.violation { throw ClientFailure.failed("\(violation)") }
-        try keys.write(in: directory + "/keys", account: directory + "/keys/account.key")
+        if let accountKey {
+            try request.replaceAccountKey(
+                with: AccountKeys.loadOrCreate(accountKey, option: "--account-key"), keys)
+        }
+        let folder: String = directory + "/keys"
+        try keys.write(
+            in: folder, account: accountKey == nil ? folder + "/account.key" : nil,
+            takeover: folder + "/takeover.key")
         try Data(request.json.canonicalBytes + [UInt8(ascii: "\n")])
             .write(to: URL(fileURLWithPath: directory + "/join.json"))
         return request
@@ -40,16 +47,19 @@ package enum JoinRequestFile {
 }
 
 extension JoinRequest.Keys {
-    static func random() throws -> Self {
-        try Self(
+    static func random(withTakeoverKey: Bool = false) throws -> Self {
+        var keys: Self = try Self(
             account: KeyFile.random(), vote: KeyFile.random(), tls: KeyFile.random(),
             log: KeyFile.random())
+        if withTakeoverKey { keys.takeover = try KeyFile.random() }
+        return keys
     }
 
-    /// Writes the node's keys into a private folder, and the account's to a path of its own.
-    func write(in folder: String, account path: String) throws {
+    /// Writes the node's keys into a private folder, and the account's to paths of their own.
+    func write(in folder: String, account path: String?, takeover takeoverPath: String) throws {
         try NewFile.makePrivateDirectory(folder)
-        try KeyFile.write(account, to: path)
+        if let path { try KeyFile.write(account, to: path) }
+        if let takeover { try KeyFile.write(takeover, to: takeoverPath) }
         try KeyFile.write(vote, to: folder + "/vote.key")
         try KeyFile.write(tls, to: folder + "/tls.key")
         try KeyFile.write(log, to: folder + "/log.key")

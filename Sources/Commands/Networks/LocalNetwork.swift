@@ -68,7 +68,9 @@ package struct LocalNetwork: Equatable, Sendable {
         try NewFile.requireFree(directory)
         let ports = try PortPlan.ports(of: plan)
         let yields = try plan.yields.map { try YieldTable.yields(in: $0) } ?? []
-        let keys = try (0..<plan.authorities).map { _ in try JoinRequest.Keys.random() }
+        let keys = try (0..<plan.authorities).map { _ in
+            try JoinRequest.Keys.random(withTakeoverKey: plan.isProduction)
+        }
         let document = try document(plan, keys, yields, founded)
         if let violation = document.violation { throw ClientFailure.failed("\(violation)") }
         let network = LocalNetwork(directory: directory)
@@ -100,7 +102,8 @@ package struct LocalNetwork: Equatable, Sendable {
         let organisations = keys.enumerated().map { number, keys in
             GenesisDocument.Organisation(
                 legalName: number == 0 ? "The Initiative" : "Member \(number)", country: country,
-                keys: [GenesisDocument.Key(publicKey: keys.account.publicKey, roles: .all)])
+                keys: [GenesisDocument.Key(publicKey: keys.account.publicKey, roles: .all)],
+                takeoverKey: keys.takeover?.publicKey)
         }
         var document = GenesisDocument(
             name: plan.name, founded: founded, initiative: organisations[0],
@@ -111,14 +114,16 @@ package struct LocalNetwork: Equatable, Sendable {
                     voteKey: keys.vote.publicKey, tlsKey: keys.tls.publicKey,
                     logKey: keys.log.publicKey)
             }, parameters: GenesisDocument.newParameters, yields: yields, routes: plan.routes)
-        if plan.isProduction { document.requireApprovals() }
+        if plan.isProduction { try document.useProductionSettings() }
         return document
     }
 
     private func write(_ members: [JoinRequest.Keys]) throws {
         for (number, member) in members.enumerated() {
             let account = number == 0 ? "initiative" : "member-\(number)"
-            try member.write(in: "\(keys)/node-\(number)", account: "\(keys)/\(account).key")
+            try member.write(
+                in: "\(keys)/node-\(number)", account: "\(keys)/\(account).key",
+                takeover: "\(keys)/\(account)-takeover.key")
         }
     }
 

@@ -24,15 +24,18 @@ extension NetworkCommand {
         @Option(help: "Country of the member, ISO 3166-1 alpha-3.") var country: CountryCode
         @Option(help: "Where other members will reach the node, host:port.") var address: String
         @Flag(help: "The member is the network's initiative, A1.") var initiative = false
+        @Option(help: "A PKCS#11 URI or a file for the account's key; created if missing.")
+        var accountKey: String?
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let request = try JoinRequestFile.create(
                 in: directory, network: network, name: name, isInitiative: initiative,
-                legalName: legalName, country: country, address: address)
+                legalName: legalName, country: country, address: address, accountKey: accountKey)
             if json { return Output.json(request.json) }
             Output.line("request  \(directory)/join.json  for whoever composes the network")
             Output.line("keys     \(directory)/keys  stay here")
+            Output.note("keep \(directory)/keys/takeover.key offline: it regains the account")
         }
     }
 }

@@ -80,6 +80,11 @@ extension NetworkCommand {
                         + "  member \(addresses.memberURL)\(peers)")
             }
             Output.line(founding.purpose)
+            let safety: NetworkSafety = NetworkSafety(document)
+            if founding.production { Output.line(safety.summary) }
+            if !safety.risks.isEmpty {
+                Output.line("unsafe: " + safety.risks.map(\.problem).joined(separator: "; "))
+            }
             Output.line("run it with: drec network up \(directory)")
         }
     }

@@ -200,6 +200,11 @@ struct NodeCommand: AsyncParsableCommand {
                             + "\(rules), under which only clients prevent double "
                             + "claims: the initiative should run drec parameters set --rules 7")
                 }
+                if let safety = try? await NetworkSafety(member.client) {
+                    for risk in safety.risks {
+                        Output.line("unsafe".padding(to: 13) + risk.sentence)
+                    }
+                }
                 if all { Output.line("\n" + whole.outline()) }
             }
             if let failure = report.failure { throw ClientFailure.failed(failure) }

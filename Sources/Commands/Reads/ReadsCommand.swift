@@ -77,7 +77,7 @@ struct ReadsCommand: AsyncParsableCommand {
             }
             let printer = ReadPrinter(isJSON: signing.node.json)
             var reasons: [Int: String] = [:]
-            let carryPath = carry ?? signing.key + ".carry"
+            let carryPath = carry ?? signer.path + ".carry"
             var importer = try await ReadImport(
                 signer, recorded: recorded,
                 plan: ReadImport.Plan(

@@ -41,7 +41,7 @@ struct PublicKeyArgument: ExpressibleByArgument {
 
     /// - Parameter option: named where the key cannot be read.
     func bytes(_ option: String) throws -> Data {
-        Data(try (PublicKey(hex: text) ?? KeyFile.load(text, option: option).publicKey).bytes)
+        Data(try (PublicKey(hex: text) ?? AccountKeys.load(text, option: option).publicKey).bytes)
     }
 }
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Foundation
+import Localization
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -68,7 +69,7 @@ struct SigningOptions: ParsableArguments {
     @Option(name: .customLong("public"), help: .publicPort) var publicURL = defaultPublicURL
     @Flag(help: .jsonOutput) var json = false
     @Option(name: .customLong("member"), help: .memberPort) var memberURL = defaultMemberURL
-    @Option(help: "Key file that signs, or environment DREC_KEY.")
+    @Option(help: "Key file or PKCS#11 URI that signs, or environment DREC_KEY.")
     var key: String = environment["DREC_KEY"] ?? ""
     @Option(name: .customLong("account"), help: "Account to act for, or environment DREC_ACCOUNT.")
     var accountText: String = environment["DREC_ACCOUNT"] ?? ""
@@ -95,25 +96,26 @@ struct SigningOptions: ParsableArguments {
 
     func trading() throws -> Trading { Trading(try account(), client) }
 
-    func signingKey() throws -> SigningKey {
+    func signingKey() throws -> any AccountKey {
         guard !key.isEmpty else { throw ValidationError("--key is missing: a key file") }
-        return try KeyFile.load(key, option: "--key")
+        return try AccountKeys.load(key, option: "--key")
     }
 
     /// The key, what signs with it, and the account.
-    func signer(and others: [SigningKey] = []) throws -> Signer {
-        var keys = [try signingKey()]
-        for key in try others + cosign.map({ try KeyFile.load($0, option: "--cosign") })
+    func signer(and others: [any AccountKey] = []) throws -> Signer {
+        var keys: [any AccountKey] = [try signingKey()]
+        for key in try others + cosign.map({ try AccountKeys.load($0, option: "--cosign") })
         where !keys.contains(where: { $0.publicKey == key.publicKey }) {
             keys.append(key)
         }
         return Signer(
-            client: client, account: try account(), keys: keys, path: key)
+            client: client, account: try account(), keys: keys,
+            path: try AccountKeys.path(of: key, keys[0].publicKey))
     }
 
     /// Signs and submits one action, and waits until it is final.
     func submit(
-        _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [SigningKey] = []
+        _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [any AccountKey] = []
     ) async throws -> FinalReceipt {
         try await signer(and: extraKeys).submit(action)
     }
@@ -146,7 +148,7 @@ struct SigningOptions: ParsableArguments {
 
     /// Signs and submits one action, and reports the result.
     func submit(
-        _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [SigningKey] = [],
+        _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [any AccountKey] = [],
         saying sentence: String
     ) async throws {
         report(try await submit(action, extraKeys: extraKeys), sentence)
@@ -166,7 +168,8 @@ struct SigningOptions: ParsableArguments {
             Output.raw(receipt.bytes)
         } else {
             let place = "entry \(receipt.entry), transaction \(receipt.id.prefix(12))…"
-            Output.line("\(sentence)  (\(place))")
+            let proposal: String? = receipt.proposal?.phrase(at: WallClock.command.now).description
+            Output.line("\(proposal ?? sentence)  (\(place))")
         }
     }
 }

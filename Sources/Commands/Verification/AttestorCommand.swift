@@ -69,6 +69,10 @@ struct AttestorCommand: AsyncParsableCommand {
             ban.account = id.rawValue
             ban.banned = true
             var receipt = isBanned ? nil : try await signing.submit(.setAttestor(ban))
+            if let receipt, receipt.proposal != nil {
+                signing.report(receipt, "")
+                return Output.note("once it is carried out, run this again to revoke attestations")
+            }
             let entries = try await signing.client.all(.verifications(attestor: id))
                 .filter { $0.status != .corrected && $0.standingAttestors.contains(id) }
                 .map(\.entry.rawValue)

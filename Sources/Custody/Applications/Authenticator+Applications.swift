@@ -83,7 +83,7 @@ extension Authenticator {
         if takesConsent {
             var action: ProtoRegisterAccount = application.registration
             action.allowsRecovery = papers.allowsRecovery && request.kind.mayBeIndividual
-            application.request = RequestFile(
+            application.request = try RequestFile(
                 .registerAccount(action), signedBy: key, for: sponsor,
                 network: try await client.network(), at: client.clock.now)
         }

@@ -19,7 +19,7 @@ extension Authenticator {
             id: 0, applicant: credentials.name, kind: .unspecified, legalName: account.name,
             country: "", publicKey: key.publicKey, seed: [], takeoverKey: key.publicKey,
             made: context.clock.seconds, declined: nil)
-        application.request = RequestFile(
+        application.request = try RequestFile(
             .changeKeys(.with { $0.add = [ProtoKeyGrant(key.publicKey, .all)] }), signedBy: key,
             for: account.id, network: try await client.network(), at: client.clock.now)
         guard
@@ -46,7 +46,7 @@ extension Authenticator {
                 SigningKey(seed: $0)
             })
         else { return application }
-        let text: String = RequestFile(
+        let text: String = try RequestFile(
             old.action, signedBy: key, for: old.account, network: try await client.network(),
             at: client.clock.now
         ).text

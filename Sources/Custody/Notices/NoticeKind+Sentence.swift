@@ -145,6 +145,14 @@ extension NoticeKind {
         case .tokenExpiring: Phrase("The API token {name} expires within a week", ["name": name])
         case .webhookStopped: Phrase("The webhook to {name} has stopped", ["name": name])
         case .authorityChangeProposed: Phrase("A change of the members awaits your vote")
+        case .proposalMade:
+            Phrase(
+                "Members have made {count} proposal", plural: "Members have made {count} proposals",
+                count: count)
+        case .votingOpen:
+            Phrase(
+                "{count} proposal awaits your vote", plural: "{count} proposals await your vote",
+                count: count)
         case .networkStalled: Phrase("The network has stopped confirming transactions")
         case .networkResumed: Phrase("The network confirms transactions again")
         default: nil

@@ -23,6 +23,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
 
     case applicationReceived, applicationAccepted, applicationDeclined, accountPending
     case tokenExpiring, webhookStopped, authorityChangeProposed, networkStalled, networkResumed
+    case proposalMade, votingOpen
 
     case requestReceived, saleMessage, saleOpened, salePaid, saleDelivered, saleCancelled
     case paymentDue, paymentOverdue, invoiceDue
@@ -109,6 +110,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .accountPending: Rule(.administration, .admin, .summed, .network)
         case .tokenExpiring: Rule(.administration, .admin, .single, .people)
         case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
+        case .proposalMade, .votingOpen: Rule(.administration, .admin, .summed, .network)
         case .authorityChangeProposed, .networkStalled, .networkResumed:
             Rule(.administration, .admin, .single, .network)
         }

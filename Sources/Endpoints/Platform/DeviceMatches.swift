@@ -11,7 +11,7 @@ final class DeviceMatches: Sendable {
 
     private struct Matches {
         let filter: DeviceFilter
-        let change: UInt64
+        let change: [UInt64]
         let time: Timestamp
         let devices: [DeviceID]
     }
@@ -21,7 +21,7 @@ final class DeviceMatches: Sendable {
     func devices(matching filter: DeviceFilter, in pages: any NumberedPages, at now: Timestamp)
         throws -> [DeviceID]
     {
-        let change: UInt64 = try pages.latestDeviceChange()
+        let change: [UInt64] = try pages.devicesVersion()
         if let known = lists.withLock({ $0.first { $0.filter == filter } }), known.change == change,
             !filter.isUnreserved || now.rawValue < known.time.rawValue + Self.seconds
         {

@@ -70,7 +70,7 @@ struct PlatformRecorder {
         if issuesWhenReleased, !held.isEmpty {
             try await context.issueOnRelease(
                 held.sorted(), of: signer.account,
-                with: context.keys.uploadKey(for: signer.keys[0]))
+                with: context.keys.uploadKey(for: signer.storableKey()))
         }
         return try outcomes.map {
             guard let outcome = $0 else { throw ClientFailure.failed("a reading has no result") }

@@ -29,8 +29,8 @@ extension BlockExecution {
         account.legalName = action.legalName
         account.country = action.country
         // Kinds that others rely on wait for the initiative's approval, unless it sponsors them.
-        account.status =
-            action.kind.needsApproval && sponsor != .initiative ? .pending : .active
+        let isApproved: Bool = sponsor == .initiative && !hasSharedControl
+        account.status = action.kind.needsApproval && !isApproved ? .pending : .active
         account.sponsor = sponsor.rawValue
         account.registeredAt = indexAfter
         account.takeoverKey = action.takeoverKey
@@ -91,16 +91,22 @@ extension BlockExecution {
             // The same key again could be replayed: its nonce has no window.
             guard next != takeover else { throw Refusal(.keyInUse, "takeover_key") }
         }
+        try endAccess(to: &account, id: id)
+        account.takeoverKey = action.takeoverKey
+        try addKeys(action.keys, to: &account, id: id, "keys")
+        try checkAdminKey(of: account)
+        set(account, for: .account(id))
+        if hasSharedControl, account.kind.mayHoldSeats { try cancelVotes(of: id) }
+    }
+
+    /// Removes all keys and delegations.
+    mutating func endAccess(to account: inout ProtoAccountValue, id: AccountID) throws {
         for key in account.keys {
             try removeKey(key, of: &account, id: id, "account")
         }
         for delegate in account.delegates {
             try endDelegation(to: AccountID(delegate), of: &account, id: id)
         }
-        account.takeoverKey = action.takeoverKey
-        try addKeys(action.keys, to: &account, id: id, "keys")
-        try checkAdminKey(of: account)
-        set(account, for: .account(id))
     }
 
     mutating func commitProfile(_ action: ProtoCommitProfile, of id: AccountID) throws {
@@ -130,26 +136,28 @@ extension BlockExecution {
 
     mutating func approve(_ subject: AccountID, by id: AccountID) throws {
         try requireInitiative(id)
-        try setStatus(.active, of: subject)
-        if try state.suspension(of: .account(subject)) != nil {
-            setSuspension(.unspecified, of: .account(subject), owner: subject, by: id)
-        }
+        try lift(.account(subject))
     }
 
     mutating func suspend(_ action: ProtoSuspendAccount, by id: AccountID) throws {
         let subject: AccountID = AccountID(action.account)
         try requireInitiative(id)
-        guard subject != .initiative else { throw Refusal(.accountKindNotPermitted, "account") }
+        guard subject != .initiative || decision != nil else {
+            throw Refusal(.accountKindNotPermitted, "account")
+        }
+        // A reinstatement or a lapse would admit a pending account without notice.
+        if hasSharedControl { _ = try requireActiveAccount(subject, "account", orSuspended: true) }
+        try requireSharedQuorum(in: presentAuthorities(), without: subject, "account")
         if action.reason != .unspecified { try requireRules(8, "reason") }
         try checkReason(action.reason)
         try setStatus(.suspended, of: subject)
         guard hasRules8 else { return }
         // Released clients cannot send a reason, and must keep working.
         let reason: ProtoSuspensionReason = action.reason == .unspecified ? .other : action.reason
-        setSuspension(reason, of: .account(subject), owner: subject, by: id)
+        try setSuspension(reason, of: .account(subject), owner: subject, by: id)
     }
 
-    private mutating func setStatus(_ status: ProtoAccountStatus, of id: AccountID) throws {
+    mutating func setStatus(_ status: ProtoAccountStatus, of id: AccountID) throws {
         var account = try requireAccount(id, "account")
         guard account.status != status else {
             throw Refusal(.alreadySo, "account", "\(id) is \(status.name).")
@@ -160,14 +168,6 @@ extension BlockExecution {
         event.account = id.rawValue
         event.status = status
         record(.accountStatusChanged(event))
-    }
-
-    func requireInitiative(_ id: AccountID) throws {
-        guard id == .initiative else {
-            throw Refusal(
-                .accountKindNotPermitted, "account", "Only the initiative, A1, may do this.")
-        }
-        try authorise(.admin, for: id)
     }
 
     // MARK: Delegation

@@ -24,6 +24,25 @@ extension ProtoRecoveryValue {
 extension BlockExecution {
     mutating func replaceTakeoverKey(_ action: ProtoReplaceTakeoverKey, by id: AccountID) throws {
         let subject: AccountID = AccountID(action.account)
+        let account: ProtoAccountValue = try requireAccount(subject, "account")
+        let isSponsor: Bool = subject != .initiative && account.sponsor == id.rawValue
+        if try !isSponsor && isForQuorum(id, parties: [action.account]) {
+            try requireInitiative(id)
+        }
+        if decision != nil, subject == .initiative { return try replaceInitiative(action) }
+        guard action.legalName.isEmpty else {
+            try requireRules(9, "legal_name")
+            throw Refusal(
+                .recoveryRefused, "legal_name",
+                "Only another member's proposal about A1 names a successor.")
+        }
+        // A quorum proposes a recovery in the initiative's name.
+        try changeRecovery(action, by: decision == nil ? id : .initiative)
+    }
+
+    private mutating func changeRecovery(_ action: ProtoReplaceTakeoverKey, by id: AccountID) throws
+    {
+        let subject: AccountID = AccountID(action.account)
         var account: ProtoAccountValue = try requireAccount(subject, "account")
         var value: ProtoRecoveryValue = try recovery(of: subject, &account)
         let before: ProtoRecoveryValue = value
@@ -33,7 +52,7 @@ extension BlockExecution {
             if action.allowsRecovery { try requireRecoverable(account) }
             value.allowed = action.allowsRecovery
         } else {
-            try authorise(.admin, for: id)
+            if decision == nil { try authorise(.admin, for: id) }
             try checkProposer(id, of: action, account, value)
         }
         if action.key.isEmpty {

@@ -46,13 +46,13 @@ extension ProtoTransactionBody.OneOf_Action {
 
     /// The action with the consent of its new keys, for `account` to submit.
     package func consented(
-        by keys: [SigningKey], network: Digest, account: AccountID, notAfter: Timestamp
-    ) -> Self {
+        by keys: [any AccountKey], network: Digest, account: AccountID, notAfter: Timestamp
+    ) throws -> Self {
         let payload: [UInt8] = consentPayload(
             network: network, account: account, notAfter: notAfter.rawValue)
         var consent: ProtoConsent = ProtoConsent()
         consent.notAfter = notAfter.rawValue
-        consent.signatures = keys.map { Data($0.sign(.consent, payload).bytes) }
+        consent.signatures = try keys.map { Data(try $0.signature(.consent, payload).bytes) }
         return replacingConsent(with: consent)
     }
 

@@ -5,9 +5,8 @@ extension ProtoParameters {
     /// The time that a running network gives its devices to be approved.
     package static let approvalNoticeSeconds: UInt64 = 180 * Timestamp.secondsPerDay
 
-    /// The same with the settings of a network whose certificates are meant to be sold. Settings
-    /// that the initiative has already chosen stay.
-    package func forProduction(from start: Timestamp) -> ProtoParameters {
+    /// The same with approvals and their allowances. Settings that are already chosen stay.
+    package func requiringApprovals(from start: Timestamp) -> ProtoParameters {
         var parameters: ProtoParameters = self
         if approvalsFrom == 0 {
             parameters.approvalsFrom = Swift.max(1, start.rawValue)
@@ -21,12 +20,5 @@ extension ProtoParameters {
     /// Whether energy beyond the allowances waits for an approval (L48).
     package func requiresApprovals(at time: Timestamp) -> Bool {
         approvalsFrom > 0 && approvalsFrom <= time.rawValue
-    }
-}
-
-extension GenesisDocument {
-    /// Makes it found a production network.
-    package mutating func requireApprovals() {
-        parameters = parameters.forProduction(from: founded)
     }
 }

@@ -11,6 +11,10 @@ package struct AuthorityChange: Equatable, Sendable {
         self.value = value
     }
 
+    package var proposer: AccountID {
+        value.proposer == 0 ? .initiative : AccountID(value.proposer)
+    }
+
     /// The order in which changes take effect: by their time, then as they were proposed.
     package static func isEarlier(_ left: AuthorityChange, _ right: AuthorityChange) -> Bool {
         (left.value.effective, left.number) < (right.value.effective, right.number)

@@ -1,59 +1,82 @@
 import Foundation
 import Primitives
-import Wire
+package import Wire
 
 /// Governance of the set that votes: what members and the initiative sign.
 extension BlockExecution {
     mutating func proposeAuthorityChange(
         _ action: ProtoProposeAuthorityChange, by id: AccountID
     ) throws {
-        try requireInitiative(id)
+        if hasSharedControl { try requireMember(id) } else { try requireInitiative(id) }
         let open = try state.openAuthorityChanges()
-        guard open.count < LedgerLimits.openAuthorityChanges else {
-            throw Refusal(
-                .tooManyChanges, "changes", limit: UInt64(LedgerLimits.openAuthorityChanges))
+        let limit: Int =
+            hasSharedControl
+            ? LedgerLimits.authorityChangesPerMember : LedgerLimits.openAuthorityChanges
+        guard open.count(where: { $0.proposer == id }) < limit else {
+            throw Refusal(.tooManyChanges, "changes", limit: UInt64(limit))
         }
         var value = ProtoAuthorityChangeValue()
+        if hasSharedControl { value.proposer = id.rawValue }
         value.effective = try effectiveTime(action.effective)
         value.changes = action.changes
         value.status = .proposed
-        // The set that the change will meet, if those before it come to be.
+        // The set that the change will meet, if those before it come to be. Another member's mere
+        // proposal does not count, or one member could block all changes with a few.
         var expected = try presentAuthorities()
-        for change in open.sorted(by: AuthorityChange.isEarlier)
+        let likely = open.filter { $0.proposer == id || $0.value.status != .proposed }
+        for change in likely.sorted(by: AuthorityChange.isEarlier)
         where change.value.effective <= value.effective {
             if let next = try? expected.changed(by: change.value.changes) { expected = next }
         }
-        _ = try expected.changed(by: action.changes)
+        try requireSharedQuorum(in: expected.changed(by: action.changes), "changes")
         for (index, change) in action.changes.enumerated() where change.hasTo {
             try requireShown(change.to, "changes[\(index)].to")
         }
         let number = nextIndex
         set(value, for: .openAuthorityChange(number))
-        recordMove(of: AuthorityChange(number: number, value: value), try presentAuthorities())
+        try recordMove(of: AuthorityChange(number: number, value: value), presentAuthorities())
     }
 
-    mutating func approveAuthorityChange(_ number: LogIndex, by id: AccountID) throws {
-        _ = try authoriseOwnAdmin(of: id)
-        let present = try presentAuthorities()
-        guard present.seatCount(of: [id.rawValue]) > 0 else {
-            throw Refusal(.notAnAuthority, "account", "\(id) has none.")
-        }
+    mutating func approveAuthorityChange(
+        _ number: LogIndex, by id: AccountID, _ present: AuthoritySet
+    ) throws {
         var change = try requireOpenChange(number)
-        guard !change.value.approvals.contains(id.rawValue) else {
-            throw Refusal(.alreadyApproved, "account")
-        }
-        change.value.approvals.append(id.rawValue)
-        change.value.countApprovals(in: present)
+        let before: ProtoAuthorityChangeValue = change.value
+        if !before.approvals.contains(id.rawValue) { change.value.approvals.append(id.rawValue) }
+        try countApprovals(of: &change.value, in: present)
+        guard change.value != before else { throw Refusal(.alreadyApproved, "account") }
         set(change.value, for: .openAuthorityChange(number))
-        recordMove(of: change, present)
+        try recordMove(of: change, present)
     }
 
+    /// Under shared control only the proposer withdraws alone, and only before the approval (L59).
     mutating func withdrawAuthorityChange(_ number: LogIndex, by id: AccountID) throws {
-        try requireInitiative(id)
-        var change = try requireOpenChange(number)
+        let isOwn: Bool =
+            try hasSharedControl
+            && state.openAuthorityChanges().contains {
+                $0.number == number && $0.proposer == id && $0.value.status == .proposed
+            }
+        if isOwn { _ = try authoriseOwnAdmin(of: id) } else { try requireInitiative(id) }
+        try withdraw(requireOpenChange(number))
+    }
+
+    mutating func withdraw(_ change: AuthorityChange) throws {
+        var change: AuthorityChange = change
         change.value.status = .withdrawn
         close(change)
-        recordMove(of: change, try presentAuthorities())
+        try recordMove(of: change, presentAuthorities())
+    }
+
+    /// Approved is what a quorum of the seats has approved, and stays so whoever holds them later.
+    func countApprovals(of change: inout ProtoAuthorityChangeValue, in set: AuthoritySet) throws {
+        if change.status == .proposed, try votes(for: change, in: set) >= set.quorum {
+            change.status = .approved
+        }
+    }
+
+    private func votes(for change: ProtoAuthorityChangeValue, in set: AuthoritySet) throws -> Int {
+        try hasSharedControl
+            ? state.votes(of: change.approvals, in: set) : set.seatCount(of: change.approvals)
     }
 
     /// An account shows that it holds an authority's keys, which sign too, and says how far its
@@ -161,21 +184,14 @@ extension BlockExecution {
         set(change.value, for: .endedAuthorityChange(change.number))
     }
 
-    private mutating func recordMove(of change: AuthorityChange, _ present: AuthoritySet) {
+    private mutating func recordMove(of change: AuthorityChange, _ present: AuthoritySet) throws {
         var event = ProtoAuthorityChangeMoved()
         event.change = change.number.rawValue
         event.status = change.value.status
         event.effective = change.value.effective
-        event.approvals = UInt32(present.seatCount(of: change.value.approvals))
+        event.approvals = UInt32(try votes(for: change.value, in: present))
         event.quorum = UInt32(present.quorum)
         record(.authorityChangeMoved(event))
-    }
-}
-
-extension ProtoAuthorityChangeValue {
-    /// Approved is what a quorum of the seats has approved, and stays so whoever holds them later.
-    mutating func countApprovals(in set: AuthoritySet) {
-        if status == .proposed, set.seatCount(of: approvals) >= set.quorum { status = .approved }
     }
 }
 
@@ -186,5 +202,5 @@ extension ProtoAuthorityValue {
 
 extension ProtoAccountKind {
     /// Whether an account of the kind may hold a seat.
-    var mayHoldSeats: Bool { self == .initiative || self == .authority }
+    package var mayHoldSeats: Bool { self == .initiative || self == .authority }
 }

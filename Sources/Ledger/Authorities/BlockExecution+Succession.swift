@@ -14,6 +14,7 @@ extension BlockExecution {
     ///   - losesQueue: a bug for tests: what waits behind a change is lost with it.
     /// - Throws: what the state's reader throws.
     package mutating func end(parentTime: Timestamp, losesQueue: Bool = false) throws {
+        try expireProposals()
         let open = try state.openAuthorityChanges()
         guard !open.isEmpty else { return }
         let present = try presentAuthorities()
@@ -66,14 +67,14 @@ extension BlockExecution {
         for seat in change.value.changes where seat.hasTo { try useJoin(of: seat.to) }
         // Fewer approvals may be enough now; what is approved stays so.
         for var other in try state.openAuthorityChanges() where other.value.status == .proposed {
-            other.value.countApprovals(in: next)
+            try countApprovals(of: &other.value, in: next)
             set(other.value, for: .openAuthorityChange(other.number))
         }
     }
 
     private func misfit(of change: AuthorityChange, _ present: AuthoritySet) throws -> Refusal? {
         do {
-            _ = try present.changed(by: change.value.changes)
+            try requireSharedQuorum(in: present.changed(by: change.value.changes), "changes")
             for seat in change.value.changes where seat.hasTo {
                 _ = try requireActiveAccount(AccountID(seat.to.account), "changes")
             }

@@ -2,7 +2,7 @@ import Foundation
 package import Primitives
 package import Wire
 
-/// Applies ordered transactions to a state: the rules, L1 to L55.
+/// Applies ordered transactions to a state: the rules, L1 to L60.
 ///
 /// The machine knows no clock, disk or thread. A transaction is applied whole, with a receipt, or
 /// refused whole, with a reason and no trace (L9).
@@ -26,6 +26,8 @@ package struct BlockExecution {
     var shownKeys: Set<PublicKey> = []
     /// The takeover key that the transaction spends.
     var takeoverKeyBytes: Data?
+    /// Set while the action of a proposal is tried or carried out.
+    var decision: Decision?
     /// Whether any device is suspended; nil until it is looked up.
     var hasSuspendedDevices: Bool?
     /// Whether any producer may owe replacements; nil until it is looked up.
@@ -106,8 +108,22 @@ package struct BlockExecution {
 
     private mutating func perform(_ transaction: Transaction) throws {
         let account = AccountID(transaction.body.account)
-        try requireRules(transaction.body.action.map { ActionName($0).firstRules } ?? 0, "action")
-        switch transaction.body.action {
+        let action = transaction.body.action
+        try requireRules(action.map { ActionName($0).firstRules } ?? 0, "action")
+        let mark: Int = state.mark
+        do {
+            try perform(action, by: account)
+        } catch is QuorumRequired {
+            state.rollBack(to: mark)
+            events.removeAll()
+            try propose(action, by: account)
+        }
+    }
+
+    mutating func perform(_ action: ProtoTransactionBody.OneOf_Action?, by account: AccountID)
+        throws
+    {
+        switch action {
         case .setParameters(let action): try setParameters(action, by: account)
         case .setYield(let action): try setYield(action, by: account)
         case .approveAccount(let action): try approve(AccountID(action.account), by: account)
@@ -116,9 +132,9 @@ package struct BlockExecution {
         case .proposeAuthorityChange(let action):
             try proposeAuthorityChange(action, by: account)
         case .approveAuthorityChange(let action):
-            try approveAuthorityChange(LogIndex(action.change), by: account)
+            try approve(numbered: LogIndex(action.change), by: account)
         case .withdrawAuthorityChange(let action):
-            try withdrawAuthorityChange(LogIndex(action.change), by: account)
+            try withdraw(numbered: LogIndex(action.change), by: account)
         case .joinAuthorities(let action): try joinAuthorities(action, by: account)
         case .reportDoubleVote(let action): try reportDoubleVote(action, by: account)
         case .registerAccount(let action): try registerAccount(action, sponsor: account)

@@ -63,7 +63,7 @@ extension BlockExecution {
         var value: ProtoDocumentValue = try requireDocument(number, "document")
         if value.author == id.rawValue {
             try authorise(value.kind.roles, for: id, evenIfSuspended: true)
-        } else if id == .initiative, value.kind == .page {
+        } else if value.kind == .page, try mayGovern(id) {
             try requireInitiative(id)
         } else {
             throw Refusal(.documentUnknown, "document")

@@ -65,7 +65,7 @@ extension GenesisDocument {
     private nonisolated static var later: Set<WritableKeyPath<ProtoParameters, UInt64>> {
         [
             \.rules, \.expectationSigmasPpm, \.approvalsFrom, \.accountAllowanceWh,
-            \.sponsorAllowanceWh, \.reviewerWatts,
+            \.sponsorAllowanceWh, \.reviewerWatts, \.sharedControl,
         ]
     }
 
@@ -90,6 +90,7 @@ extension GenesisDocument {
             ("rules", \.rules), ("expectationSigmasPpm", \.expectationSigmasPpm),
             ("approvalsFrom", \.approvalsFrom), ("accountAllowanceWh", \.accountAllowanceWh),
             ("sponsorAllowanceWh", \.sponsorAllowanceWh), ("reviewerWatts", \.reviewerWatts),
+            ("sharedControl", \.sharedControl),
         ]
     }
 
@@ -110,7 +111,7 @@ extension GenesisDocument {
 extension GenesisDocument.Organisation {
     fileprivate init(_ value: CanonicalJSON, path: String) throws(GenesisError) {
         let reader = try GenesisDocument.MemberReader(
-            value, path: path, known: ["legalName", "country", "keys"])
+            value, path: path, known: ["legalName", "country", "keys", "takeoverKey"])
         var keys: [GenesisDocument.Key] = []
         for (index, item) in try reader.array("keys").enumerated() {
             let place = "\(path).keys[\(index)]"
@@ -124,11 +125,11 @@ extension GenesisDocument.Organisation {
         }
         self.init(
             legalName: try reader.string("legalName"), country: try reader.country("country"),
-            keys: keys)
+            keys: keys, takeoverKey: try reader.optionalKey("takeoverKey"))
     }
 
     fileprivate var json: CanonicalJSON {
-        [
+        var members: [String: CanonicalJSON] = [
             "legalName": .string(legalName),
             "country": .string(country.description),
             "keys": .array(
@@ -139,6 +140,8 @@ extension GenesisDocument.Organisation {
                     ]
                 }),
         ]
+        members["takeoverKey"] = takeoverKey.map { .string($0.hex) }
+        return .object(members)
     }
 }
 

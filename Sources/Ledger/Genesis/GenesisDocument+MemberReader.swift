@@ -50,6 +50,10 @@ extension GenesisDocument {
             return key
         }
 
+        func optionalKey(_ name: String) throws(GenesisError) -> PublicKey? {
+            members[name] == nil ? nil : try key(name)
+        }
+
         func signature(_ name: String) throws(GenesisError) -> Signature {
             guard let bytes = [UInt8](hex: try string(name)),
                 let signature = Signature(bytes: bytes)

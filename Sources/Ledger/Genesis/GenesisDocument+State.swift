@@ -48,6 +48,7 @@ extension GenesisDocument {
         account.country = organisation.country.description
         account.status = .active
         account.keys = organisation.keys.map { Data($0.publicKey.bytes) }
+        account.takeoverKey = Data(organisation.takeoverKey?.bytes ?? [])
         state.set(account.canonicalBytes, for: .account(id))
         for key in organisation.keys {
             var value = ProtoKeyValue()

@@ -38,8 +38,12 @@ package struct GenesisDocument: Equatable, Sendable {
         package var legalName: String
         package var country: CountryCode
         package var keys: [Key]
+        package var takeoverKey: PublicKey?
 
-        package init(legalName: String, country: CountryCode, keys: [Key]) {
+        package init(
+            legalName: String, country: CountryCode, keys: [Key], takeoverKey: PublicKey? = nil
+        ) {
+            self.takeoverKey = takeoverKey
             self.legalName = legalName
             self.country = country
             self.keys = keys
@@ -130,6 +134,9 @@ package struct GenesisDocument: Equatable, Sendable {
         guard Set(authorities.map(\.name)).count == authorities.count else {
             return GenesisError("authorities", "names must differ")
         }
+        guard parameters.sharedControl == 0 || authoritySet.isShared else {
+            return GenesisError("parameters.sharedControl", "one account holds a quorum of seats")
+        }
         return yieldViolation ?? routesViolation
     }
 
@@ -177,6 +184,7 @@ package struct GenesisDocument: Equatable, Sendable {
             for (index, key) in organisation.keys.enumerated() {
                 keys.append(("\(path).keys[\(index)]", key.publicKey))
             }
+            if let key = organisation.takeoverKey { keys.append(("\(path).takeoverKey", key)) }
         }
         for (index, authority) in authorities.enumerated() {
             keys.append(("authorities[\(index)].voteKey", authority.voteKey))

@@ -22,7 +22,7 @@ extension JoinRequest {
             value, path: "",
             known: [
                 "format", "network", "name", "initiative", "legalName", "country", "keys",
-                "address", "signatures",
+                "address", "signatures", "takeoverKey",
             ])
         guard try root.string("format") == JoinRequest.format else {
             throw GenesisError("format", "must be \(JoinRequest.format)")
@@ -38,7 +38,7 @@ extension JoinRequest {
             legalName: try root.string("legalName"), country: try root.country("country"),
             accountKey: try keys.key("account"), voteKey: try keys.key("vote"),
             tlsKey: try keys.key("tls"), logKey: try keys.key("log"),
-            address: try root.string("address"),
+            address: try root.string("address"), takeoverKey: try root.optionalKey("takeoverKey"),
             signatures: [
                 try signatures.signature("account"), try signatures.signature("vote"),
                 try signatures.signature("tls"), try signatures.signature("log"),
@@ -60,7 +60,7 @@ extension JoinRequest {
     package var payload: [UInt8] { CanonicalJSON.object(unsigned).canonicalBytes }
 
     private var unsigned: [String: CanonicalJSON] {
-        [
+        var members: [String: CanonicalJSON] = [
             "format": .string(JoinRequest.format),
             "network": .string(network),
             "name": .string(name),
@@ -72,5 +72,7 @@ extension JoinRequest {
                     uniqueKeysWithValues: keys.map { ($0.name, .string($0.key.hex)) })),
             "address": .string(address),
         ]
+        members["takeoverKey"] = takeoverKey.map { .string($0.hex) }
+        return members
     }
 }

@@ -28,6 +28,8 @@ package struct JoinRequest: Equatable, Sendable {
     /// Where the other members reach the node, as `host:port`. It is told to them and is not part
     /// of the founding document: an address may change.
     package var address: String
+    /// Regains the account if its key is lost or stolen. Nil in requests of older programs.
+    package var takeoverKey: PublicKey?
     /// The signatures of the account, vote, TLS and log key over ``payload``.
     package private(set) var signatures: [Signature]
 
@@ -37,6 +39,7 @@ package struct JoinRequest: Equatable, Sendable {
         package let vote: SigningKey
         package let tls: SigningKey
         package let log: SigningKey
+        package var takeover: SigningKey?
 
         package init(account: SigningKey, vote: SigningKey, tls: SigningKey, log: SigningKey) {
             (self.account, self.vote, self.tls, self.log) = (account, vote, tls, log)
@@ -52,17 +55,26 @@ package struct JoinRequest: Equatable, Sendable {
             network: network, name: name, isInitiative: isInitiative, legalName: legalName,
             country: country, accountKey: keys.account.publicKey, voteKey: keys.vote.publicKey,
             tlsKey: keys.tls.publicKey, logKey: keys.log.publicKey, address: address,
-            signatures: [])
+            takeoverKey: keys.takeover?.publicKey, signatures: [])
         signatures = [keys.account, keys.vote, keys.tls, keys.log].map {
             $0.sign(.joinRequest, payload)
         }
     }
 
+    /// Asks with another key for the account, such as one on a hardware token.
+    package mutating func replaceAccountKey(with key: any AccountKey, _ keys: Keys) throws {
+        accountKey = key.publicKey
+        let signers: [any AccountKey] = [key, keys.vote, keys.tls, keys.log]
+        let signed: [UInt8] = payload
+        signatures = try signers.map { try $0.signature(.joinRequest, signed) }
+    }
+
     init(
         network: String, name: String, isInitiative: Bool, legalName: String,
         country: CountryCode, accountKey: PublicKey, voteKey: PublicKey, tlsKey: PublicKey,
-        logKey: PublicKey, address: String, signatures: [Signature]
+        logKey: PublicKey, address: String, takeoverKey: PublicKey?, signatures: [Signature]
     ) {
+        self.takeoverKey = takeoverKey
         self.network = network
         self.name = name
         self.isInitiative = isInitiative
@@ -85,7 +97,8 @@ package struct JoinRequest: Equatable, Sendable {
     package var organisation: GenesisDocument.Organisation {
         GenesisDocument.Organisation(
             legalName: legalName, country: country,
-            keys: [GenesisDocument.Key(publicKey: accountKey, roles: .all)])
+            keys: [GenesisDocument.Key(publicKey: accountKey, roles: .all)],
+            takeoverKey: takeoverKey)
     }
 
     /// The member's authority in the founding document.
@@ -110,7 +123,8 @@ package struct JoinRequest: Equatable, Sendable {
             return JoinRequestError("address", "host:port is expected, or [IPv6]:port")
         }
         var seen: Set<PublicKey> = []
-        for (name, key) in keys {
+        let takeover = takeoverKey.map { [(name: "takeover", key: $0)] } ?? []
+        for (name, key) in keys + takeover {
             guard key.isInPrimeOrderSubgroup else {
                 return JoinRequestError(
                     "keys.\(name)", "not an Ed25519 key in the prime-order subgroup")

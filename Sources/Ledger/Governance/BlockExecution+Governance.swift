@@ -48,15 +48,16 @@ package enum ParameterBounds {
                 value.rules < ActionName.reviewEvidence.firstRules ? 0...0 : sigmasPpm
             ),
         ]
-        return checks.first { !$0.2.contains($0.1) }?.0 ?? approvalViolation(in: value)
+        return checks.first { !$0.2.contains($0.1) }?.0 ?? ninthRulesViolation(in: value)
     }
 
-    private static func approvalViolation(in value: ProtoParameters) -> String? {
+    private static func ninthRulesViolation(in value: ProtoParameters) -> String? {
         let checks: [(name: String, value: UInt64, most: UInt64)] = [
             ("approvals_from", value.approvalsFrom, Timestamp.maximum.rawValue),
             ("account_allowance_wh", value.accountAllowanceWh, largestLimit),
             ("sponsor_allowance_wh", value.sponsorAllowanceWh, largestLimit),
             ("reviewer_watts", value.reviewerWatts, largestLimit),
+            ("shared_control", value.sharedControl, 1),
         ]
         return checks.first { $0.value > (value.rules < 9 ? 0 : $0.most) }?.name
     }
@@ -99,8 +100,31 @@ extension BlockExecution {
         let effective = key.word0
         try checkRules(action.parameters.rules, from: effective)
         try checkApprovals(action.parameters.approvalsFrom, from: effective)
+        let startsSharing: Bool = try checkSharing(action.parameters.sharedControl, from: effective)
         set(action.parameters, for: key)
+        if startsSharing {
+            try requireSharedQuorum(in: presentAuthorities(), "parameters.shared_control")
+        }
         recordGovernance("", effective)
+    }
+
+    /// Shared control is never unset (L56).
+    ///
+    /// - Returns: whether this change starts it.
+    private func checkSharing(_ value: UInt64, from effective: UInt64) throws -> Bool {
+        let field: String = "parameters.shared_control"
+        let before: UInt64 = try state.parameters(at: Timestamp(effective))?.sharedControl ?? 0
+        let later: UInt64? = try parameters(after: effective)?.value.sharedControl
+        guard value >= before, value <= later ?? value else {
+            throw Refusal(
+                .parametersInvalid, field,
+                "Shared control is never switched off, by this change or by a pending one.")
+        }
+        guard value > before else { return false }
+        // The next set is past the point at which it could be refused.
+        guard try !state.openAuthorityChanges().contains(where: { $0.value.status == .fixed })
+        else { throw Refusal(.changeFixed, field) }
+        return true
     }
 
     /// What rules have made stays, so none is ever switched off (L13).
@@ -169,8 +193,11 @@ extension BlockExecution {
     func freeKey(
         _ requested: UInt64, _ key: (UInt64) -> StateKey
     ) throws -> StateKey {
-        let effective = try effectiveTime(requested)
-        let last = requested == 0 ? effective + LedgerLimits.changeShiftSeconds : effective
+        // A proposal has had its notice, and its time means "not before".
+        let isDue: Bool = decision?.stage == .approved && requested <= context.time.rawValue
+        let effective = isDue ? context.time.rawValue : try effectiveTime(requested)
+        let last =
+            requested == 0 || isDue ? effective + LedgerLimits.changeShiftSeconds : effective
         for time in effective...last where try state.value(for: key(time)) == nil {
             return key(time)
         }
@@ -179,8 +206,9 @@ extension BlockExecution {
 
     /// When a change takes effect; 0 asks for the earliest time that the network permits.
     func effectiveTime(_ requested: UInt64) throws -> UInt64 {
-        let earliest = try checkedSum(
-            context.time.rawValue, context.parameters.minimumDelaySeconds, "effective")
+        let delay: UInt64 =
+            decision?.stage == .approved ? 0 : context.parameters.minimumDelaySeconds
+        let earliest = try checkedSum(context.time.rawValue, delay, "effective")
         guard
             requested == 0
                 || (earliest...max(earliest, Timestamp.maximum.rawValue))

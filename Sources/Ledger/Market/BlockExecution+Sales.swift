@@ -75,9 +75,13 @@ extension BlockExecution {
     }
 
     mutating func settleSale(_ action: ProtoSettleSale, by id: AccountID) throws {
-        // The role depends on the signer only, so that verifiers can check it without the sale.
-        try authorise(id == .initiative ? .admin : .trading, for: id)
         let entry: LogIndex = LogIndex(action.sale)
+        if try isForQuorum(id, parties: parties(toSale: entry)) {
+            try requireInitiative(id)
+        } else {
+            // The role depends on the signer only, so that verifiers can check it without the sale.
+            try authorise(id == .initiative ? .admin : .trading, for: id)
+        }
         guard var sale = try state.message(ProtoSaleValue.self, for: .sale(entry)),
             sale.status.isOpen
         else { throw Refusal(.saleClosed, "sale") }
@@ -100,13 +104,18 @@ extension BlockExecution {
         store(sale, at: entry)
     }
 
+    func parties(toSale entry: LogIndex) throws -> [UInt64] {
+        try state.message(ProtoSaleValue.self, for: .sale(entry)).map { [$0.seller, $0.buyer] }
+            ?? []
+    }
+
     private func check(_ step: ProtoSaleStep, of sale: ProtoSaleValue, by id: AccountID) throws {
         func require(_ holds: Bool, _ detail: String, limit: UInt64? = nil) throws {
             guard holds else { throw Refusal(.stepNotAllowed, "step", detail, limit: limit) }
         }
         let isBuyer: Bool = sale.buyer == id.rawValue
         let isSeller: Bool = sale.seller == id.rawValue
-        try require(isBuyer || isSeller || id == .initiative, "\(id) is not a party to the sale.")
+        try require(isBuyer || isSeller || mayGovern(id), "\(id) is not a party to the sale.")
         switch step {
         case .paid:
             if hasRules9 {

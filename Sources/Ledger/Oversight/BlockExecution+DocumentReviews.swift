@@ -100,7 +100,7 @@ extension BlockExecution {
     private mutating func revokeReviews(
         of subjects: [OversightSubject], document: UInt64, by id: AccountID
     ) throws {
-        try authorise([.admin, .attesting], for: id)
+        if decision == nil { try authorise([.admin, .attesting], for: id) }
         for subject in subjects {
             guard let review = try state.message(ProtoReviewValue.self, for: .review(subject)),
                 review.document == document

@@ -5,7 +5,7 @@ import Wire
 /// A suspended device gains no energy, and cannot be changed or closed (L42).
 extension BlockExecution {
     mutating func suspendDevice(_ action: ProtoSuspendDevice, by id: AccountID) throws {
-        try authorise(.admin, for: id)
+        if decision == nil { try authorise(.admin, for: id) }
         try checkReason(action.reason)
         let device: DeviceID = DeviceID(action.device)
         guard let last = try state.lastRevision(of: device) else {
@@ -13,25 +13,43 @@ extension BlockExecution {
         }
         let owner: AccountID = AccountID(last.value.owner)
         let old: ProtoSuspensionValue? = try state.suspension(of: .device(device))
-        if id != .initiative {
-            guard try requireAccount(owner, "device").sponsor == id.rawValue else {
-                throw Refusal(
-                    .accountKindNotPermitted, "account",
-                    "Only the initiative and the sponsor of \(owner) may do this.")
-            }
-            guard old?.account != AccountID.initiative.rawValue else {
-                throw Refusal(
-                    .accountKindNotPermitted, "account",
-                    "Only the initiative can change its own suspension.")
-            }
-        }
+        try checkSuspender(id, of: owner, old)
         // The initiative may repeat a sponsor's reason, to keep the sponsor from lifting it.
         let isSame: Bool =
             old.map { $0.reason == action.reason && $0.account == id.rawValue }
             ?? (action.reason == .unspecified)
         guard !isSame else { throw Refusal(.alreadySo, "device") }
-        setSuspension(action.reason, of: .device(device), owner: owner, by: id)
-        hasSuspendedDevices = nil
+        try setSuspension(action.reason, of: .device(device), owner: owner, by: id)
+    }
+
+    private func checkSuspender(_ id: AccountID, of owner: AccountID, _ old: ProtoSuspensionValue?)
+        throws
+    {
+        let isSponsor: Bool = try requireAccount(owner, "device").sponsor == id.rawValue
+        let isOverruled: Bool =
+            old?.byMembers == true
+            || old?.account == AccountID.initiative.rawValue && id != .initiative
+        guard !isSponsor || isOverruled else { return }
+        guard try !mayGovern(id) else { return try requireInitiative(id) }
+        let governor: String = hasSharedControl ? "a quorum" : "the initiative"
+        throw Refusal(
+            .accountKindNotPermitted, "account",
+            isSponsor
+                ? "Only \(governor) can change its own suspension."
+                : "Only \(governor) and the sponsor of \(owner) may do this.")
+    }
+
+    /// Makes an account active, or ends a device's suspension.
+    mutating func lift(_ subject: OversightSubject) throws {
+        let owner: AccountID
+        switch subject {
+        case .account(let id):
+            try setStatus(.active, of: id)
+            owner = id
+        case .device(let id): owner = AccountID(try state.lastRevision(of: id)?.value.owner ?? 0)
+        }
+        guard try state.suspension(of: subject) != nil else { return }
+        try setSuspension(.unspecified, of: subject, owner: owner, by: Decision.actor)
     }
 
     func checkReason(_ reason: ProtoSuspensionReason) throws {
@@ -42,13 +60,23 @@ extension BlockExecution {
     mutating func setSuspension(
         _ reason: ProtoSuspensionReason, of subject: OversightSubject, owner: AccountID,
         by id: AccountID
-    ) {
+    ) throws {
         var value: ProtoSuspensionValue = ProtoSuspensionValue()
         if reason != .unspecified {
-            value.account = id.rawValue
+            value.account = (decision?.proposer ?? id).rawValue
             value.reason = reason
             value.time = context.time.rawValue
+            value.byMembers = decision != nil
+            if decision?.stage == .emergency {
+                value.lapses = value.time + LedgerLimits.emergencySeconds
+            }
         }
+        if hasSharedControl, id == Decision.actor, let old = try state.suspension(of: subject) {
+            var pause: ProtoSuspensionPauseValue = ProtoSuspensionPauseValue()
+            pause.until = context.time.rawValue + LedgerLimits.suspensionPauseSeconds
+            set(pause, for: .suspensionPause(of: subject, by: old.account))
+        }
+        hasSuspendedDevices = nil
         setUnlessEmpty(value, for: .suspension(subject))
         var event: ProtoSuspensionChanged = ProtoSuspensionChanged()
         event.account = owner.rawValue

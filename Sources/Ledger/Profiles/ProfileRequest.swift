@@ -17,11 +17,13 @@ package struct ProfileRequest: Equatable, Sendable {
     package let signature: Signature
 
     /// Signs a request, as a client does.
-    package init(root: Digest, time: Timestamp, network: Digest, signedBy key: SigningKey) {
+    package init(root: Digest, time: Timestamp, network: Digest, signedBy key: any AccountKey)
+        throws
+    {
         self.root = root
         self.key = key.publicKey
         self.time = time
-        signature = key.sign(
+        signature = try key.signature(
             .profileReading, ProfileRequest.payload(network: network, root: root, time: time))
     }
 

@@ -160,7 +160,7 @@ extension BlockExecution {
         _ action: ProtoChangeReservation, of id: AccountID
     ) throws {
         let isArbiter: Bool = try mayArbitrate(action, by: id)
-        try authorise(isArbiter ? .admin : .trading, for: id)
+        if isArbiter { try requireInitiative(id) } else { try authorise(.trading, for: id) }
         let entry = LogIndex(action.reservation)
         var reservation = try openReservation(entry)
         guard isArbiter || reservation.buyer == id.rawValue else {
@@ -212,7 +212,7 @@ extension BlockExecution {
     /// The initiative frees devices from a buyer who stopped paying, unless it is a party (L40).
     /// It owns no devices, so it can be a party only as the buyer.
     private func mayArbitrate(_ action: ProtoChangeReservation, by id: AccountID) throws -> Bool {
-        guard hasRules8, id == .initiative, action.add.isEmpty,
+        guard hasRules8, action.add.isEmpty, try mayGovern(id),
             let reservation = try reservation(LogIndex(action.reservation))
         else { return false }
         return reservation.buyer != id.rawValue

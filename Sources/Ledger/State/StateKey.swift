@@ -53,7 +53,10 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case recalledSeries = 55
     case inspection = 56
     case seedBlock = 57
+    case proposal = 58
+    case openProposal = 59
     case rate = 60
+    case suspensionPause = 61
     // Others up to 63 by later rules.
 
     /// The name in a leaf's path.
@@ -110,6 +113,9 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .recalledSeries: "recalled-series"
         case .inspection: "inspection"
         case .seedBlock: "seed-block"
+        case .proposal: "proposal"
+        case .openProposal: "open-proposal"
+        case .suspensionPause: "suspension-pause"
         }
     }
 
@@ -121,12 +127,14 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
             .verification, .offer, .balance, .document, .sale, .recovery, .recall, .inspection,
-            .seedBlock:
+            .seedBlock, .proposal:
             1
         case .delegation, .device, .deviceMonth, .defaultProject, .series, .yield, .assignment,
-            .pending, .doubleVote, .programme, .review, .suspension, .limit, .debt:
+            .pending, .doubleVote, .programme, .review, .suspension, .limit, .debt, .openProposal:
             2
-        case .segment, .lot, .frozen, .certificate, .registryRetirement, .recalledSeries: 3
+        case .segment, .lot, .frozen, .certificate, .registryRetirement, .recalledSeries,
+            .suspensionPause:
+            3
         case .key, .externalID, .meterSerial, .registryNumber, .facility, .claim: 4
         }
     }

@@ -17,6 +17,9 @@ extension RefusalCode {
         case .recallInvalid: "This account cannot take this step of the recall now."
         case .inspectionInvalid: "This account cannot take this step of the inspection now."
         case .replacementsOwed: "The producer must first replace recalled D-RECs."
+        case .suspendedRecently: "This member's last suspension of it ended less than 30 days ago."
+        case .quorumAtRisk: "One account could then decide alone, or the active ones not at all."
+        case .partyToDispute: "A party to the sale or the reservation cannot vote on it."
         default: "The new keys' consent is invalid or has expired."
         }
     }

@@ -174,8 +174,9 @@ extension RefusalCode {
         case .setSizeInvalid: "There must be 1 to 50 authorities."
         case .notShown: "The newcomer has not shown these keys, or too long ago."
         case .notCaughtUp: "The named block is not one of the last 10000."
-        case .tooManyChanges: "Too many authority changes are open."
-        case .authorityChangeUnknown: "There is no open authority change of this number."
+        case .tooManyChanges: "Too many proposals or authority changes are open."
+        case .authorityChangeUnknown:
+            "There is no open proposal or authority change of this number."
         case .notAnAuthority: "The account holds no seat of the present set."
         case .alreadyApproved: "The account has already approved the change."
         case .changeFixed: "The end of the epoch is fixed, and with it the change."

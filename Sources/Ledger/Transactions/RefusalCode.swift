@@ -214,6 +214,9 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case recallInvalid = 813
     case replacementsOwed = 814
     case inspectionInvalid = 815
+    case suspendedRecently = 816
+    case quorumAtRisk = 817
+    case partyToDispute = 818
 
     /// The case's name, as the interface and the documentation show it.
     package var name: String { String(describing: self) }

@@ -186,11 +186,30 @@ extension Transaction {
         _ body: ProtoTransactionBody, reads: [ReadRow] = [],
         keys: [(key: SigningKey, nonce: Nonce)]
     ) -> Data {
+        encode(body, reads, signers: keys.map { ($0.key.publicKey, $0.nonce) }) { signed in
+            keys.map { $0.key.sign(.transaction, signed) }
+        }
+    }
+
+    /// The same with keys that can fail.
+    package static func sign(
+        _ body: ProtoTransactionBody, reads: [ReadRow],
+        accountKeys keys: [(key: any AccountKey, nonce: Nonce)]
+    ) throws -> Data {
+        try encode(body, reads, signers: keys.map { ($0.key.publicKey, $0.nonce) }) { signed in
+            try keys.map { try $0.key.signature(.transaction, signed) }
+        }
+    }
+
+    private static func encode(
+        _ body: ProtoTransactionBody, _ reads: [ReadRow], signers: [(key: PublicKey, nonce: Nonce)],
+        signatures: ([UInt8]) throws -> [Signature]
+    ) rethrows -> Data {
         var body = body
         body.version = 1
-        body.signers = keys.map { pair in
+        body.signers = signers.map { pair in
             var signer = ProtoSigner()
-            signer.publicKey = Data(pair.key.publicKey.bytes)
+            signer.publicKey = Data(pair.key.bytes)
             signer.nonce = pair.nonce.rawValue
             return signer
         }
@@ -201,8 +220,7 @@ extension Transaction {
             envelope.reads = ProtoReadColumns(reads)
         }
         envelope.body = body.canonicalBytes
-        let signed = Array(envelope.body)
-        envelope.signatures = keys.map { Data($0.key.sign(.transaction, signed).bytes) }
+        envelope.signatures = try signatures(Array(envelope.body)).map { Data($0.bytes) }
         return envelope.canonicalBytes
     }
 }

@@ -50,7 +50,12 @@ extension BlockExecution {
         if id == attestor {
             try authoriseAttestor(id)
         } else {
-            try requireInitiative(id)
+            // A quorum has decided the ban already (L57).
+            if try hasSharedControl && decision == nil && isBanned(attestor) {
+                try requireMember(id)
+            } else {
+                try requireInitiative(id)
+            }
             let isSuspended = try hasRules7 && state.account(attestor)?.status == .suspended
             guard try isSuspended || isBanned(attestor) else {
                 throw Refusal(.notAttestor, "attestor")

@@ -10,7 +10,7 @@ struct SellerStock: Sendable {
     struct LatestChanges: Equatable, Sendable {
         var devices: UInt64 = 0
         /// These are not in the history of every account that they affect.
-        var sanctions: UInt64 = 0
+        var sanctions: [UInt64] = []
         var evidence: UInt64 = 0
         /// Scheduled revisions and yields take effect without an entry.
         var day: UInt64 = 0
@@ -23,7 +23,9 @@ struct SellerStock: Sendable {
                 .commitProfile, .reviewDocument, .suspendDevice, .answerReservation,
                 .changeReservation, .assignDevices,
             ])
-            sanctions = try access.end(of: [.suspendAccount, .approveAccount, .setAttestor])
+            sanctions =
+                try [access.end(of: [.suspendAccount, .approveAccount, .setAttestor])]
+                + access.proposalsVersion()
             evidence = try access.end(of: [
                 .revokeAttestation, .submitEvidence, .issue, .anchorCertificates, .anchorRetirement,
             ])

@@ -1,7 +1,7 @@
 // What happened, who signed it, and what is: steps 5 to 8.
 import { H, ZERO, bigAt, hex, isEqual, isSignedAs, joined, need, order, u64 }
   from "./bytes.js";
-import { ATTESTING, NO_ROLE, ROLES, roleOf } from "./kinds.js";
+import { ATTESTING, NO_ROLE, ROLES, isOfProposal, roleOf } from "./kinds.js";
 import {
   ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, consentPayload, decode, hasFieldOf, onlyEvent,
   versionOf,
@@ -174,7 +174,8 @@ export function checkKeys(entries, state) {
       `entry #${index} has an action that is irrelevant to this proof`);
     const role = roleOf(entry);
     // What an account vouches for, and who may act for it, is its own to say.
-    const isOwn = role === ATTESTING || role === NO_ROLE || action === "change_delegation";
+    const isOwn = role === ATTESTING || role === NO_ROLE || action === "change_delegation"
+      || isOfProposal(entry);
     const isInForce = ({ addedAt, removedAt }) =>
       addedAt <= index && (removedAt === 0n || index < removedAt);
     let isPermitted = false;

@@ -229,6 +229,7 @@ export const MESSAGES = {
   },
   ReplaceTakeoverKey: {
     1: ["account", "u64"], 2: ["key", "bytes"], 3: ["allowsRecovery", "bool"],
+    4: ["legalName", "text"],
   },
   Inspect: {
     1: ["step", "enum"], 2: ["inspection", "u64"], 3: ["commitment", "bytes"],
@@ -340,6 +341,7 @@ export const MESSAGES = {
     34: ["saleChanged", "SaleChanged"], 35: ["documentReviewed", "DocumentReviewed"],
     36: ["suspensionChanged", "SuspensionChanged"], 37: ["recoveryChanged", "RecoveryChanged"],
     38: ["recallChanged", "RecallChanged"], 39: ["inspectionChanged", "InspectionChanged"],
+    40: ["proposalChanged", "ProposalChanged"],
   },
   AuthorityValue: {
     1: ["account", "u64"], 2: ["name", "text"], 3: ["voteKey", "bytes"], 4: ["tlsKey", "bytes"],
@@ -373,7 +375,7 @@ export const MESSAGES = {
     12: ["blockReads", "u64"], 13: ["minimumBlockIntervalMilliseconds", "u64"],
     14: ["heartbeatMilliseconds", "u64"], 15: ["rules", "u64"], 16: ["expectationSigmasPpm", "u64"],
     17: ["approvalsFrom", "u64"], 18: ["accountAllowanceWh", "u64"],
-    19: ["sponsorAllowanceWh", "u64"], 20: ["reviewerWatts", "u64"],
+    19: ["sponsorAllowanceWh", "u64"], 20: ["reviewerWatts", "u64"], 21: ["sharedControl", "u64"],
   },
   Yield: {
     1: ["kwhPerKwp", "u64"], 2: ["monthFactorsPpm", "packed"], 3: ["source", "text"],
@@ -563,6 +565,10 @@ export const MESSAGES = {
   },
   InspectionChanged: {
     1: ["inspection", "u64"], 2: ["step", "enum"], 3: ["nextBlock", "bytes"],
+  },
+  ProposalChanged: {
+    1: ["proposal", "u64"], 2: ["status", "enum"], 3: ["approvals", "u32"], 4: ["quorum", "u32"],
+    5: ["opens", "u64"], 6: ["expires", "u64"], 7: ["emergency", "bool"],
   },
   SampledDevice: {
     1: ["device", "u64"], 2: ["draws", "u32"], 3: ["wattHours", "u64"],

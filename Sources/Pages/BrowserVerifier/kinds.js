@@ -23,7 +23,7 @@ export const FORMATS = [
   { TransactionBody: [], Parameters: [], Event: [] },
   { TransactionBody: [116, 117], Parameters: [], Event: [33, 34, 35, 36, 37] },
   { TransactionBody: [], Parameters: [], Event: [] },
-  { TransactionBody: [99], Parameters: [], Event: [38] },
+  { TransactionBody: [99], Parameters: [], Event: [38, 40] },
 ];
 
 /** The fields that the sixth version added to other messages, by number. */
@@ -55,10 +55,20 @@ export const ROLES = {
   register_devices: DEVICES, update_device: DEVICES, close_device: DEVICES,
   hand_over_meter: DEVICES, replace_meter: DEVICES, commit_profile: DEVICES,
   attest: ATTESTING, anchor_certificates: ATTESTING, anchor_retirement: ATTESTING,
-  issue: NO_ROLE, recall: TRADING,
+  issue: NO_ROLE, recall: TRADING, approve_authority_change: ADMIN,
 };
 
-export function roleOf({ action, body }) {
+/** Whether an entry proposes to settle a sale, or approves a proposal. */
+export function isOfProposal({ index, action, body, receipt }) {
+  const number = action === "settle_sale" ? index : body.approve_authority_change?.change;
+  return receipt.events.some(({ proposalChanged }) =>
+    proposalChanged !== null && proposalChanged.proposal === number);
+}
+
+export function roleOf(entry) {
+  const { action, body } = entry;
+  if (isOfProposal(entry)) return ADMIN;
+  if (action === "approve_authority_change") return undefined;
   if (action === "commit_profile" && body.commit_profile.device === 0n) return ADMIN;
   if (action === "mint" && body.mint.owner > 0n) return NO_ROLE;
   if (action === "recall" && body.recall.step !== REPLACE) {

@@ -1,6 +1,6 @@
 // What entries did to lots, each found consistent in itself: a part of step 9.
 import { need } from "./bytes.js";
-import { INITIATIVE, OPEN, REPLACE } from "./kinds.js";
+import { INITIATIVE, OPEN, REPLACE, isOfProposal } from "./kinds.js";
 import { onlyEvent } from "./messages.js";
 import { withdrawalOf, withdraws } from "./mints.js";
 import { ascending, common, count, covers, joinedRanges, meetings, runOf } from "./ranges.js";
@@ -178,8 +178,11 @@ function replacementRule(replay, { index, body: { account, recall } }) {
 }
 
 /** As `ruleOf`, for escrow and its end. Deadlines rest on the quorum's word. */
-function escrowRule(replay, { index, action, body }, event, consumed) {
-  const [signer, value, movement] = [body.account, body[action], ACTIONS_OF_LOTS[event.action]];
+function escrowRule(replay, entry, event, consumed) {
+  const proposal = approvedProposal(replay, entry);
+  const { index, body: { account: signer } } = entry;
+  const { action, body } = proposal ?? entry;
+  const [value, movement] = [body[action], ACTIONS_OF_LOTS[event.action]];
   if (action === "open_sale" && movement === "escrow") {
     return { ranges: ascending(value.ranges), from: signer, before: [ACTIVE], status: LISTED };
   }
@@ -190,12 +193,27 @@ function escrowRule(replay, { index, action, body }, event, consumed) {
   need(opening?.action === "open_sale" && opening.index < index,
     `entry #${index}: entry #${value.sale} opened no sale`);
   const { account: seller, open_sale: { buyer, ranges } } = opening.body;
-  need([seller, buyer, INITIATIVE].includes(signer) && !(delivers && signer === buyer),
-    `entry #${index}: A${signer} may not settle the sale this way`);
+  // That the approvers were a quorum of members rests on the authorities' word.
+  const maySettle = proposal !== null
+    ? body.account !== signer && ![seller, buyer].some((id) => id === signer || id === body.account)
+    : !isOfProposal(entry) && [seller, buyer, INITIATIVE].includes(signer)
+      && !(delivers && signer === buyer);
+  need(maySettle, `entry #${index}: A${signer} may not settle the sale this way`);
   need(consumed.every((lot) => lot.entry === opening.index),
     `entry #${index}: these lots were not in the sale's escrow`);
   return { ranges: ascending(ranges), from: seller, to: delivers ? buyer : seller,
     before: [LISTED], status: ACTIVE };
+}
+
+/** Null if the entry is no approval. */
+function approvedProposal(replay, { index, action, body }) {
+  if (action !== "approve_authority_change") return null;
+  const { change } = body[action];
+  const proposal = replay.entries.get(change);
+  need(proposal !== undefined && change < index && isOfProposal(proposal),
+    `entry #${index}: entry #${change} made no proposal`);
+  replay.used.add(change);
+  return proposal;
 }
 
 /** What a seller gets back of an offer is one range. */

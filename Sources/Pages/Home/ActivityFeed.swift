@@ -80,6 +80,7 @@ struct ActivityFeed {
     ) async throws -> (icon: Icon, sentence: HTML, energy: HTML) {
         let account = AccountID(record.body.account)
         let who = try await names.plain(account)
+        if let sentence = Self.proposal(record, who) { return (.scales, sentence, .empty) }
         var icon = Icon.scales
         let action = record.body.action?.described.sentence ?? Phrase("{who} signed a transaction")
         var sentence = HTML(action, ["who": who])
@@ -127,6 +128,16 @@ struct ActivityFeed {
             sentence = try await attestor(action, who)
         }
         return (icon, sentence, energy)
+    }
+
+    /// Nil unless the entry makes a proposal or carries one out: its action then is not its own.
+    private static func proposal(_ record: TransactionRecord, _ who: HTML) -> HTML? {
+        if record.receipt.proposal != nil, let title = record.body.action?.proposalTitle {
+            return tr("{who} proposed: {subject}", ["who": who, "subject": HTML(title)])
+        }
+        return record.receipt.events.map(\.proposalChanged).first { $0.status == .carriedOut }.map {
+            tr("Proposal {number} is carried out.", ["number": LogIndex($0.proposal).description])
+        }
     }
 
     private func readings(_ count: UInt32, through channel: ProtoChannel, _ who: HTML) -> HTML {

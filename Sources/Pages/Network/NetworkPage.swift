@@ -27,6 +27,7 @@ struct NetworkPage: Sendable {
         let isCosigned = try await gateway.checkpoint() != nil
         var names = AccountNames(gateway)
         let set = sets.first?.set
+        let proposals: HTML = try await ProposalList(gateway: gateway).html(&names)
         return Page(
             title: Phrase("Network"), heading: tr("Who keeps this ledger"),
             body: """
@@ -38,7 +39,7 @@ struct NetworkPage: Sendable {
                 \(Rows.blocks(Array(blocks.prefix(5))))
                 <p><a href="/blocks">\(tr("All blocks"))</a> · \
                 <a href="/transactions">\(tr("All transactions"))</a></p></section></div>
-                \(doubles.isEmpty
+                \(proposals)\(doubles.isEmpty
                     ? .empty
                     : HTML.section(tr("Signed twice"), try await doubleVotes(doubles, &names)))
                 \(changes.isEmpty

@@ -48,7 +48,13 @@ extension AccountNames {
                 "reason": value.reason.phrase, "name": try await plain(AccountID(value.account)),
                 "day": CivilDay(Timestamp(value.time)),
             ])
-        return .notice(.sentences([lead, detail]), .bad)
+        let lapse: HTML =
+            value.lapses == 0
+            ? .empty
+            : tr(
+                "It lapses on {day} unless the members confirm it.",
+                ["day": CivilDay(Timestamp(value.lapses))])
+        return .notice(.sentences([lead, detail, lapse]), .bad)
     }
 
     mutating func pendingRecovery(of account: AccountRecord) async throws -> HTML {

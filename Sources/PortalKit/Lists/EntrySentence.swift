@@ -43,8 +43,12 @@ package struct EntrySentence {
 
     /// A headline without a full stop.
     package var phrase: Phrase {
-        certificates ?? sales ?? readings ?? accounts ?? entry.action.name?.described.type.phrase
-            ?? Phrase("Transaction")
+        let name: Phrase = entry.action.name?.described.type.phrase ?? Phrase("Transaction")
+        guard entry.events.first(V1.ProposalChanged.self)?.proposal != entry.entry else {
+            return Phrase(
+                "{who} proposed: {subject}", ["who": self.name(entry.account), "subject": name])
+        }
+        return certificates ?? sales ?? readings ?? accounts ?? name
     }
 
     var isOwn: Bool { entry.account == account }

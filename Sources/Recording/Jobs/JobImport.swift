@@ -74,7 +74,8 @@ private struct JobRecorder {
             for case .refused(let row, _) in step.events { refused.add(row) }
             // Known ones too: they may have been recorded just before a restart.
             for (owner, held) in step.entriesUnderReview {
-                try await context.issueOnRelease(held.sorted(), of: owner, with: signer.keys[0])
+                try await context.issueOnRelease(
+                    held.sorted(), of: owner, with: signer.storableKey())
             }
             refused.byOwner.merge(step.refused, uniquingKeysWith: +)
             try await context.store.note(
@@ -100,7 +101,7 @@ private struct JobRecorder {
             for (owner, rows) in batch {
                 try Task.checkCancellation()
                 if importers[owner] == nil {
-                    let signer = try await context.signer(owner, signer.keys[0])
+                    let signer = try await context.signer(owner, signer.storableKey())
                         .forManyTransactions()
                     // An interrupted run may have registered devices without their profiles.
                     try await KeptProfiles.deliverEarlier(signer)

@@ -23,7 +23,8 @@ extension LedgerNews {
             case .appeal: [to(AccountID.initiative.rawValue, .recallAppealed, amount)]
             case .uphold: [toProducer(.recallUpheld), toHolders(.recallUpheld)]
             // Holders have not heard of a recall that its own reviewer withdraws.
-            case .dismiss where body.account != AccountID.initiative.rawValue:
+            case .dismiss
+            where body.account != AccountID.initiative.rawValue && body.recall.step == .dismiss:
                 [toProducer(.recallDismissed)]
             case .dismiss: [toProducer(.recallDismissed), toHolders(.recallDismissed)]
             case .replace:

@@ -40,7 +40,10 @@ struct LedgerNews: Equatable, Sendable {
         if case .takeOver = body.action {
             return [LedgerNews(kind: .accountRecovered, audience: .account(actor))]
         }
-        return receipt.events.compactMap(\.event).flatMap { event -> [LedgerNews] in
+        let proposals: [LedgerNews] =
+            receipt.proposal == nil
+            ? [] : [LedgerNews(kind: .proposalMade, audience: .members, party: actor)]
+        let effects = receipt.events.compactMap(\.event).flatMap { event -> [LedgerNews] in
             let byOthers: [LedgerNews] =
                 (decisions(event) + trades(event, body) + business(event) + recalls(event, body))
                 .filter { $0.audience != .account(actor) }
@@ -51,6 +54,7 @@ struct LedgerNews: Equatable, Sendable {
                 }
             return access(event, body) + results(event) + byOthers
         }
+        return effects + proposals
     }
 
     static func to(_ account: UInt64, _ kind: NoticeKind, _ amount: UInt64 = 1) -> Self {

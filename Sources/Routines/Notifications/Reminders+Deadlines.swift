@@ -51,6 +51,21 @@ extension Reminders {
         return notices
     }
 
+    /// Once for each proposal whose voting has opened. Older notices are deleted, and would then
+    /// be repeated.
+    func votes(of local: Set<AccountID>, at now: Timestamp) async throws -> [Notice] {
+        guard !local.isEmpty else { return [] }
+        let opened: [V1.Proposal] = try await client.all(.openProposals).filter {
+            $0.opens <= now && now.rawValue < $0.opens.rawValue + 7 * Timestamp.secondsPerDay
+        }
+        guard !opened.isEmpty, let set = try await client.first(.authorities) else { return [] }
+        return Set(set.authorities.map(\.account)).intersection(local).flatMap { member in
+            opened.filter { !$0.approvals.contains(member) }.map {
+                Notice(kind: .votingOpen, account: member, source: $0.entry.urlText, time: now)
+            }
+        }
+    }
+
     func sales(of local: Set<AccountID>, at now: Timestamp) async throws -> [Notice] {
         guard !local.isEmpty else { return [] }
         let unpaid: [V1.Sale] = try await client.all(

@@ -50,6 +50,7 @@ struct Auditor {
     /// Energy of all reads that are final, in watt-hours.
     var readEnergy: UInt64 = 0
     var business: Business = Business()
+    var governance: Governance = Governance()
     var nodes: [NodeView]
 
     /// What is known of a process from outside.

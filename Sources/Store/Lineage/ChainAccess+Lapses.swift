@@ -31,9 +31,13 @@ extension ChainAccess {
     }
 
     func indexAllLapses() throws {
-        let actions = [ActionName.submitEvidence, .revokeAttestation, .anchorCertificates]
+        let actions = [
+            ActionName.submitEvidence, .revokeAttestation, .anchorCertificates,
+            .approveAuthorityChange,
+        ]
         let entries = try Int64.fetchAll(
-            db, sql: "SELECT item FROM posting WHERE facet = ? AND value IN (?, ?, ?) ORDER BY 1",
+            db,
+            sql: "SELECT item FROM posting WHERE facet = ? AND value IN (?, ?, ?, ?) ORDER BY 1",
             arguments: StatementArguments(
                 [Int64(Facet.action.rawValue)] + actions.map { Int64($0.rawValue) }))
         var anchors: Anchors = [:]
@@ -130,8 +134,11 @@ extension ChainAccess {
                 guard let drecs = DRECRange(series: range.series, touching: part.energy),
                     let freezing = try transaction(at: part.entry)
                 else { continue }
-                var cause = FreezeRecord.Cause.corrected
-                if case .revokeAttestation = freezing.body.action { cause = .revoked }
+                let cause: FreezeRecord.Cause =
+                    switch freezing.body.action {
+                    case .revokeAttestation, .approveAuthorityChange: .revoked
+                    default: .corrected
+                    }
                 var record = FreezeRecord(
                     range: drecs, wattHours: UInt64(part.energy.count), cause: cause,
                     entry: part.entry, time: Timestamp(freezing.receipt.time),

@@ -81,7 +81,7 @@ struct FacetIndex {
     /// The leaves that lists are found by; projects before their series, as keys are ordered.
     static let kinds: [StateKind] = [
         .account, .device, .project, .series, .redemption, .retirement, .evidence, .reservation,
-        .verification, .offer, .document, .sale, .recall, .inspection,
+        .verification, .offer, .document, .sale, .recall, .inspection, .proposal,
     ]
 
     private let access: ChainAccess
@@ -241,6 +241,9 @@ struct FacetIndex {
         case .sale:
             let sale = try access.decode(ProtoSaleValue.self, value, key)
             indexed.post(SaleRecord(entry: LogIndex(item), value: sale))
+        case .proposal:
+            let proposal = try access.decode(ProtoProposalValue.self, value, key)
+            indexed.post(ProposalRecord(entry: LogIndex(item), value: proposal))
         case .inspection:
             let inspection = try access.decode(ProtoInspectionValue.self, value, key)
             indexed.post(

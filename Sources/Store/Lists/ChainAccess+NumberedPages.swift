@@ -52,16 +52,12 @@ extension ChainAccess: NumberedPages {
             .union(suspendedDevices().map { DeviceID($0) })
     }
 
-    package func latestDeviceChange() throws -> UInt64 {
+    package func devicesVersion() throws -> [UInt64] {
         let actions: [ActionName] = [
             .registerDevices, .updateDevice, .closeDevice, .suspendDevice, .assignDevices,
             .answerReservation, .changeReservation, .changeDelegation, .takeOver,
         ]
-        return try actions.compactMap {
-            try Int64.fetchOne(
-                db.cachedStatement(sql: ListSQL.postingBefore.text),
-                arguments: [Facet.action.rawValue, $0.rawValue, Int64.max])
-        }.max().map { unsigned($0) } ?? 0
+        return try [end(of: actions)] + proposalsVersion()
     }
 
     package func unavailable(_ devices: [DeviceID], in period: Range<Timestamp>, at time: Timestamp)

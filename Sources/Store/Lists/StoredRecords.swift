@@ -19,6 +19,8 @@ package struct StoredRecords: RecordReader {
         standing = StandingReader(access, at: time)
     }
 
+    package var state: any StateReader { access }
+
     package func message<Value: Message>(
         _ type: Value.Type, for key: StateKey
     ) throws -> Value? { try access.message(type, for: key) }

@@ -51,6 +51,15 @@ extension ChainAccess {
             .max().map { $0 + 1 } ?? 0
     }
 
+    /// Differs whenever a proposal may have changed something. A suspension lapses without an
+    /// entry, but then another proposal is the next to expire.
+    package func proposalsVersion() throws -> [UInt64] {
+        [
+            try end(of: [.approveAuthorityChange, .withdrawAuthorityChange, .takeOver]),
+            try openProposals(limit: 1).first?.number.rawValue ?? .max,
+        ]
+    }
+
     /// The index after the latest entry in an account's history; 0 if there is none.
     package func endOfHistory(of account: AccountID) throws -> UInt64 {
         try run(.accountEntryBefore, of: account.rawValue).seek(maximumRow).map { $0 + 1 } ?? 0

@@ -67,6 +67,9 @@ extension ChainAccess {
             if case .recall(let replacement) = entry.body.action {
                 try addEntry(LogIndex(replacement.recall), &draft)
             }
+            if case .approveAuthorityChange(let approval) = entry.body.action {
+                try addEntry(LogIndex(approval.change), &draft)
+            }
             for case .lotsMoved(let moved)? in entry.receipt.events.map(\.event) {
                 // What an entry completed itself has no earlier one.
                 for lot in moved.consumed where lot.entry < index.rawValue {

@@ -4,13 +4,18 @@ import Primitives
 import SwiftProtobuf
 package import Wire
 
-/// A member's approval of a proposed change of the authorities.
+/// A member's approval of a proposal, or of a proposed change of the authorities.
 package struct AuthorityApproval: Sendable {
+    /// Nil for a change of the authorities.
+    package let proposal: V1.Proposal?
     package let action: ProtoTransactionBody.OneOf_Action
 
     /// Checks that each newcomer has named a block of this node's chain. The ledger cannot, since
     /// its state holds no block hashes.
     package init(of change: UInt64, _ client: NodeClient) async throws {
+        action = .approveAuthorityChange(.with { $0.change = change })
+        proposal = try await client.find(.proposal(LogIndex(change)))
+        guard proposal == nil else { return }
         let found: V1.AuthorityChange = try await client.get(.authorityChange(change))
         guard found.isOpen else {
             throw ClientFailure.refused(
@@ -20,7 +25,6 @@ package struct AuthorityApproval: Sendable {
         }
         let joins: [V1.Join] = try await client.all(.authorityJoins).flatMap(\.joins)
         for seat in found.changes.compactMap(\.to) { try await Self.check(seat, joins, client) }
-        action = .approveAuthorityChange(.with { $0.change = change })
     }
 
     private static func check(_ seat: V1.Seat, _ joins: [V1.Join], _ client: NodeClient)

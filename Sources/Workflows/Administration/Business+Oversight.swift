@@ -55,6 +55,7 @@ extension Business {
         var action: ProtoReplaceTakeoverKey = ProtoReplaceTakeoverKey()
         (action.account, action.key) = (owner.rawValue, Data(key?.bytes ?? []))
         action.allowsRecovery = allows ?? (owner == account && before?.allowed == true)
+        action.legalName = input.text(.name) ?? ""
         let receipt: FinalReceipt = try await signer.submit(
             .replaceTakeoverKey(action), channel: channel)
         let message: Phrase =

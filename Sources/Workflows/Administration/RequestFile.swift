@@ -18,10 +18,10 @@ package struct RequestFile: Sendable {
 
     /// - Parameter account: the sponsor of a new account, or the account that gets the key.
     package init(
-        _ action: AnyAction, signedBy key: SigningKey, for account: AccountID, network: Digest,
-        at now: Timestamp
-    ) {
-        self.action = action.consented(
+        _ action: AnyAction, signedBy key: any AccountKey, for account: AccountID,
+        network: Digest, at now: Timestamp
+    ) throws {
+        self.action = try action.consented(
             by: [key], network: network, account: account,
             notAfter: Timestamp(now.rawValue + LedgerLimits.consentSeconds))
         (body.network, body.account, body.action) = (

@@ -8,7 +8,7 @@ import verify_proofs
 from harness import processes
 from harness.claims import ClaimNetwork, hours, nairobi
 from harness.proxy import Proxy
-from harness.running_network import REFUSED, USAGE
+from harness.running_network import REFUSED, TRIAL_PACE, USAGE
 from harness.settings import DREC
 
 DAY_MINUTES = 1440
@@ -21,7 +21,7 @@ class GradeTests(ClaimNetwork):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.network.run("parameters", "set", "--production", "--approvals-from", "1", *cls.initiative)
+        cls.network.run("parameters", "set", "--production", "--approvals-from", "1", *TRIAL_PACE, *cls.initiative)
 
     def submit_days(self, name, first_day, values):
         lines = hours(name, f"2026-06-{first_day:02}T00:00Z", values, DAY_MINUTES)

@@ -249,10 +249,13 @@ def bare_environment():
 class Network:
     """Four authorities and an observer, all linked through proxies."""
 
-    def __init__(self, folder, authorities=4, observers=1):
+    #: Added to that of every command.
+    environment = {}
+
+    def __init__(self, folder, authorities=4, observers=1, options=()):
         self.directory = os.path.join(folder, "net")
         self.drec("network", "new", self.directory, "--authorities", str(authorities),
-                  "--observers", str(observers))
+                  "--observers", str(observers), *options)
         names = ([f"node-{number}" for number in range(authorities)]
                  + [f"observer-{number}" for number in range(observers)])
         ports = iter(free_ports(3 * len(names)))
@@ -287,7 +290,7 @@ class Network:
         node.write(peers=path)
 
     def drec(self, *arguments, node=None, code=0, timeout=PATIENCE):
-        environment = bare_environment()
+        environment = {**bare_environment(), **self.environment}
         if node:
             environment.update(DREC_PUBLIC=f"http://{node.host}:{node.public}",
                                DREC_MEMBER=f"http://{node.host}:{node.member}")

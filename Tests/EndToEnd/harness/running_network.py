@@ -13,6 +13,8 @@ from harness.settings import DREC
 from harness.single_node import Network
 
 REFUSED, FAILED, USAGE = 1, 2, 64
+#: Beside --production, for tests that can wait for no notice and have old readings.
+TRIAL_PACE = ("--minimum-delay-seconds", "0", "--history-limit-seconds", "316224000")
 
 
 class RunningNetwork(unittest.TestCase):

@@ -203,7 +203,7 @@ class UpgradeTests(unittest.TestCase):
         network.replace(3, DREC)
         network.await_connected()
         # Its unapproved device goes on issuing.
-        done = network.set_rules(rules, "--production")
+        done = network.set_rules(rules, "--production", "--history-limit-seconds", "316224000")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.withdraw(network, "solar", account)
         self.assertEqual(network.get(3, "/v1/totals")["accounts"], accounts + 6 + len(written))

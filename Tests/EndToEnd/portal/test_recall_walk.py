@@ -5,6 +5,7 @@ import unittest
 from harness.daily_readings import reads
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD
+from harness.running_network import TRIAL_PACE
 from harness.settings import CHROMIUM
 
 
@@ -65,7 +66,7 @@ class RecallWalkTests(PortalWalk):
 
     def test_a_mixed_decision_says_what_it_issues_and_declines(self):
         self.drec("parameters", "set", "--production", "--approvals-from", "1", "--account-allowance-wh", "1",
-                  *self.initiative)
+                  *TRIAL_PACE, *self.initiative)
         self.addCleanup(self.drec, "parameters", "set", "--account-allowance-wh", "1000000", *self.initiative)
         reviewer, auditor = self.register("auditor")
         for mark, page in self.small_and_large():

@@ -32,6 +32,7 @@ enum RecordedAddresses {
         "/v1/reservations/{id}/deliveries": ["35"],
         "/v1/recalls/{id}": ["94"], "/v1/recalls/{id}/holders": ["94"],
         "/v1/inspections/{id}": ["98"], "/v1/inspections/{id}/visits": ["98"],
+        "/v1/proposals/{id}": ["98"],
         "/log/tile/**": ["0/000.p/1", "entries/000.p/1"],
         "/log/entry/**": ["000.transaction", "000.receipt"],
     ]

@@ -50,6 +50,29 @@ struct InProcessDriver: Driver {
         return try result.get()
     }
 
+    /// Runs all authorities of the network in `folder` while `body` runs.
+    func withConsortium<Value>(in folder: String, _ body: (_ port: Int) throws -> Value) throws
+        -> Value
+    {
+        let listening = Promise<Int>()
+        let (untilStopped, stop) = AsyncStream.makeStream(of: Never.self)
+        let ended = start {
+            do {
+                try await InProcessConsortium.run(in: folder, clock: clock.wall) { port in
+                    listening.resolve(.success(port))
+                    for await _ in untilStopped {}
+                }
+            } catch {
+                listening.resolve(.failure(error))
+                throw error
+            }
+        }
+        let result = Result { try body(listening.wait()) }
+        stop.finish()
+        try ended.wait()
+        return try result.get()
+    }
+
     /// A member that can be stopped and started again.
     private final class Session {
         private let folder: String

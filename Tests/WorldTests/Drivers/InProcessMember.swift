@@ -71,7 +71,7 @@ struct InProcessMember: Sendable {
     /// The portal's URL in links and mail.
     static let address = "http://portal.example"
 
-    private static func router(_ node: DRECNode, _ audience: Audience, _ logger: Logger) -> Router<
+    static func router(_ node: DRECNode, _ audience: Audience, _ logger: Logger) -> Router<
         BasicRequestContext
     > {
         NodeRunner.router(
@@ -80,7 +80,7 @@ struct InProcessMember: Sendable {
     }
 
     /// Stops the services gracefully, also after a failure: a cancelled HTTP server can trap.
-    private static func running<Value>(
+    static func running<Value>(
         _ services: [any Service], _ logger: Logger, _ body: () async throws -> Value
     ) async throws -> Value {
         let group = ServiceGroup(services: services, logger: logger)
@@ -93,7 +93,7 @@ struct InProcessMember: Sendable {
     }
 
     /// A server on a port that the system chooses.
-    private struct Port {
+    struct Port {
         let server: any Service
         private let numbers: AsyncStream<Int>
 

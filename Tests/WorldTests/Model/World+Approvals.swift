@@ -24,7 +24,7 @@ extension World {
             --approvals-from 1 --account-allowance-wh \(Self.allowance) --sponsor-allowance-wh \
             \(Self.sponsorAllowance) --reviewer-watts \(Self.reviewerKilowatts * 1_000)
             """
-        return try run("parameters set --production \(terms)", as: Cast.initiative) {
+        return try run("parameters set \(terms)", as: Cast.initiative) {
             approvalsEntry = try logSize()
         }
     }

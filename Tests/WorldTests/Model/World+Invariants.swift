@@ -27,6 +27,8 @@ enum Invariant: CaseIterable, Sendable {
     case noHarm
     /// Honest work can be finished. Then only shortfalls stay frozen, until later energy comes.
     case recovery
+    /// No key alone changes the rules, keeps another suspended, or takes what others hold.
+    case governance
     /// Only fit judges count, suspended accounts sell nothing, suspended plants gain no energy, and
     /// no unit of account is lost.
     case sanctions

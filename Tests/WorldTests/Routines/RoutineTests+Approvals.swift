@@ -8,7 +8,8 @@ extension TestMember {
     /// Requires approvals from now on, with an allowance of 50 kWh.
     fileprivate func requireApprovals() async throws {
         try await drec(
-            "parameters set --production --approvals-from 1 --account-allowance-wh 50000",
+            "parameters set --approvals-from 1 --account-allowance-wh 50000 "
+                + "--sponsor-allowance-wh 100000000",
             as: .initiative)
         clock.advance(seconds: 2)
     }

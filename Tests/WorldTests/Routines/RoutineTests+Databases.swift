@@ -78,7 +78,7 @@ extension RoutineTests {
     {
         try await TestMember.run { member in
             let stranger = member.context.signer(
-                TestAccount.owner.id, try member.signer(.neighbour).keys[0])
+                TestAccount.owner.id, try member.signer(.neighbour).storableKey())
             let refusal = await #expect(throws: ClientFailure.self) {
                 try await member.addDatabase("refused", of: .owner, by: stranger)
             }

@@ -25,6 +25,9 @@ extension PublicRoutes {
             "/v1/authority-changes/{id}", "A change of the set.", as: AuthorityChange.fields,
             called: "authority change", by: .entry
         ) { try await gateway.authorityChange($0) }
+        table.list(ProposalRecord.self, "Proposals under shared control, newest first.")
+        table.item(
+            ProposalRecord.self, "A proposal with its old and new values.", called: "proposal")
         table.list(
             "/v1/double-votes", "Double votes on record, latest epoch first.",
             of: DoubleVoteRecord.fields

@@ -71,6 +71,7 @@ extension EventName {
         case .suspensionChanged: V1.SuspensionChanged.self
         case .recoveryChanged: V1.RecoveryChanged.self
         case .inspectionChanged: V1.InspectionChanged.self
+        case .proposalChanged: V1.ProposalChanged.self
         case .recallChanged: V1.RecallChanged.self
         }
     }

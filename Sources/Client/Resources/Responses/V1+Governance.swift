@@ -66,6 +66,7 @@ extension V1 {
         package let effective: Timestamp
         package let epoch: UInt64?
         package let refusal: String?
+        package var proposer: AccountID?
         package let status: ProtoAuthorityChangeStatus
     }
 

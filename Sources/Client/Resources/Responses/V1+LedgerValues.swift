@@ -42,6 +42,26 @@ extension V1.Device {
     }
 }
 
+extension ProtoProgramme {
+    package init(_ programme: V1.Programme) {
+        self.init()
+        code = programme.code
+        title = programme.title
+        registry = programme.registry
+        country = programme.country?.description ?? ""
+        region = programme.region ?? ""
+        maxWatts = programme.maximumWatts ?? 0
+        attested = programme.attested
+        priceMode = programme.priceMode
+        cadence = programme.cadence
+        currency = programme.currency ?? ""
+        lowMicroPerMwh = programme.lowMicroPerMegawattHour
+        highMicroPerMwh = programme.highMicroPerMegawattHour
+        source = programme.source ?? ""
+        registrars = programme.registrars.map(\.rawValue)
+    }
+}
+
 extension ProtoRoutePolicy {
     package init(_ policy: V1.RoutePolicy) {
         self.init()

@@ -21,6 +21,7 @@ extension V1 {
         package let by: AccountID
         package let reason: ProtoSuspensionReason
         package let time: Timestamp
+        package var lapses: Timestamp?
     }
 
     /// An account's recovery setting, and a pending change of its takeover key.
@@ -55,6 +56,7 @@ extension V1 {
         package let account: AccountID
         package let key: PublicKey?
         package let allowsRecovery: Bool
+        package var legalName: String?
     }
 
     /// Papers were approved, or the approval was revoked.

@@ -1,0 +1,87 @@
+import Catalogue
+import Client
+import Custody
+import FormData
+import Localization
+import Markup
+import PortalKit
+import Workflows
+
+/// The form for one power of the initiative, which shows the old and new values before signing.
+struct PowerPage: VisitorPage {
+    let visit: Visit
+    let power: Power
+
+    static func menu(hasSharedControl: Bool) -> HTML {
+        let links: [HTML] = Power.allCases.filter { hasSharedControl || $0 != .successor }.map {
+            "<li>\(HTML.link(.network.with("power", $0.rawValue), HTML($0.title)))</li>"
+        }
+        return .card(
+            tr("Change the network"),
+            note: hasSharedControl ? tr("Each change is a proposal to the members.") : .empty,
+            "<ul>\(links)</ul>\n")
+    }
+
+    func form(
+        _ values: FormValues, problems: [String: String] = [:], notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        let fields: [HTML.FormField] = try await power.fields(client).map { field in
+            HTML.FormField(
+                field.name, HTML(field.label), value: values.filled(field.name) ?? field.value,
+                problem: problems[field.name], isRequired: field.isRequired)
+        }
+        let form: HTML = .form(
+            .network, tr("Preview"), HTML.hidden("power", power.rawValue) + .fields(fields))
+        return .page(
+            PortalPage(
+                power.title, menu: .network, hasProblems: !problems.isEmpty || !notice.isEmpty,
+                body: "<section class=\"narrow\">\(notice)\(form)</section>\n"))
+    }
+
+    func change(_ values: FormValues) async throws -> PortalAnswer {
+        do {
+            let request: Power.Request = try await power.request({ values.filled($0) }, client)
+            guard ConfirmationPage.isConfirmed(values) else { return preview(request, values) }
+            if let problem = try await passwordProblem(values) {
+                return preview(request, values, problem: problem.localized)
+            }
+            let receipt: FinalReceipt = try await signed(request.action)
+            return redirect(to: .network, saying: .done(result(receipt, or: tr("It is recorded."))))
+        } catch let problem as Power.Problem {
+            return try await form(values, problems: [problem.field: problem.message.localized])
+        } catch ClientFailure.refused(let reason) {
+            return try await form(values, notice: .notice(HTML(reason.localized), .bad))
+        }
+    }
+
+    /// Asks for the password, as a vote does.
+    private func preview(_ request: Power.Request, _ values: FormValues, problem: String? = nil)
+        -> PortalAnswer
+    {
+        let hidden: [HTML] = values.filled.filter {
+            !["for", "sure", "password"].contains($0.name)
+        }
+        .map { HTML.hidden($0.name, $0.value) }
+        let table: HTML = ProposalsView.table(
+            request.values.map { ($0.field.phrase, $0.oldText, $0.newText) })
+        let form: HTML = .form(
+            .network, HTML(power.title),
+            hidden.joined(by: .empty) + HTML.hidden("sure", "yes")
+                + .fields([.password(problem: problem)]))
+        return .page(
+            PortalPage(
+                ConfirmationPage.title, menu: .network, hasProblems: problem != nil,
+                body: """
+                    <section class="narrow">\(table)\(form)
+                    \(HTML.paragraph(.link(.network, tr("No, back"))))</section>
+
+                    """))
+    }
+}
+
+extension VisitorPage {
+    /// Says that an action became a proposal, or else that it is done.
+    func result(_ receipt: FinalReceipt, or done: HTML) -> HTML {
+        receipt.proposal.map { HTML($0.phrase(at: client.clock.now)) } ?? done
+    }
+}

@@ -1,0 +1,39 @@
+package import Primitives
+package import Wire
+
+extension V1 {
+    /// A proposal to use a power of the initiative.
+    package struct Proposal: Response {
+        package let entry: LogIndex
+        package let status: ProtoProposalStatus
+        package let title: String
+        package let proposer: AccountID
+        package let values: [ProposedValue]
+        package let approvals: [AccountID]
+        package let votes: Int
+        package let quorum: Int
+        package let opens: Timestamp
+        package let expires: Timestamp
+        package let emergency: Bool
+        package let ended: Timestamp?
+    }
+
+    /// A value of a proposal, and the one that it replaces, as people read them.
+    package struct ProposedValue: Response {
+        package let name: String
+        package let label: String
+        package let old: String?
+        package let new: String
+    }
+
+    /// A proposal was made, approved or ended.
+    package struct ProposalChanged: Event {
+        package let proposal: LogIndex
+        package let status: ProtoProposalStatus
+        package let approvals: Int
+        package let quorum: Int
+        package let opens: Timestamp
+        package let expires: Timestamp
+        package let emergency: Bool
+    }
+}

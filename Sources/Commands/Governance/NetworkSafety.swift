@@ -1,0 +1,97 @@
+import Client
+import Ledger
+import Primitives
+import Wire
+
+/// The settings that make a network unsafe for certificates that are sold, and how to mend each.
+struct NetworkSafety {
+    struct Risk {
+        let problem: String
+        let remedy: String
+
+        var sentence: String { "\(problem): \(remedy)" }
+    }
+
+    private let parameters: ProtoParameters
+    private let hasYields: Bool
+    /// The account of each seat.
+    private let seats: [AccountID]
+    private let withoutTakeoverKey: [AccountID]
+    private let isFounded: Bool
+
+    init(_ document: GenesisDocument) {
+        parameters = document.parameters
+        hasYields = !document.yields.isEmpty
+        seats = document.authorityAccounts
+        let members = zip(document.authorityAccounts, document.authorities.map(\.operatedBy))
+        withoutTakeoverKey =
+            (document.initiative.takeoverKey == nil ? [.initiative] : [])
+            + members.filter { $1 != nil && $1?.takeoverKey == nil }.map(\.0)
+        isFounded = false
+    }
+
+    init(_ client: NodeClient) async throws {
+        parameters = try await client.parametersInForce()
+        hasYields = try await client.first(.yields()) != nil
+        seats = try await client.first(.authorities)?.authorities.map(\.account) ?? []
+        withoutTakeoverKey = try await client.accounts(Set(seats + [.initiative]))
+            .filter { $0.value.takeoverKey == nil }.keys.sorted()
+        isFounded = true
+    }
+
+    /// The settings of a production network, as they are here.
+    var summary: String {
+        func days(_ seconds: UInt64) -> String {
+            Int(seconds / Timestamp.secondsPerDay).counted("day")
+        }
+        return """
+            shared control \(parameters.sharedControl > 0 ? "on" : "off"), notice of \
+            \(days(parameters.minimumDelaySeconds)), history of \
+            \(days(parameters.historyLimitSeconds)), approvals \
+            \(parameters.approvalsFrom > 0 ? "on" : "off"), \
+            \(hasYields ? "yields by country" : "one yield everywhere")
+            """
+    }
+
+    var risks: [Risk] {
+        let production: String =
+            isFounded ? "run drec parameters set --rules 9 --production" : "give --production"
+        var risks: [Risk] = []
+        func add(_ problem: String, _ remedy: String, if isUnsafe: Bool) {
+            if isUnsafe { risks.append(Risk(problem: problem, remedy: remedy)) }
+        }
+        add(
+            "one key governs", largestHolding < quorum ? production : "add members with seats",
+            if: parameters.sharedControl == 0)
+        add(
+            "one lost key blocks all decisions", "four members tolerate one",
+            if: parameters.sharedControl > 0 && seats.count - largestHolding < quorum)
+        add("changes need no delay", production, if: parameters.minimumDelaySeconds == 0)
+        add("energy needs no approval", production, if: parameters.approvalsFrom == 0)
+        add(
+            "history may be years old", production,
+            if: parameters.historyLimitSeconds > ProtoParameters.productionHistorySeconds)
+        add(
+            "every country has a desert's yield",
+            isFounded ? "run drec yield import with the packaged yields.csv" : production,
+            if: !hasYields)
+        add(
+            "no takeover key for \(withoutTakeoverKey.commaSeparated)",
+            isFounded
+                ? "each runs drec account recover --takeover-key"
+                : "make the requests with this version's drec network join",
+            if: !withoutTakeoverKey.isEmpty)
+        return risks
+    }
+
+    /// On standard error, which scripts of earlier versions do not parse.
+    func warn() {
+        for risk in risks { Output.note("unsafe: \(risk.sentence)") }
+    }
+
+    private var quorum: Int { Quorum.size(among: seats.count) }
+
+    private var largestHolding: Int {
+        Dictionary(grouping: seats) { $0 }.values.map(\.count).max() ?? 0
+    }
+}
