@@ -81,7 +81,9 @@ package struct AccountRoutes: Sendable {
                 $0.values, of: $0.visitor.account, pages.context.store, pages.context.client)
             return .page(ActivityView(model: model).page)
         }
-        router.get(.network) { try await NetworkPage(visit: $0).page($0.values) }
+        router.get(.network) {
+            try await NetworkPage(visit: $0).page($0.values, notice: $0.form.notice)
+        }
         router.post(.network) { try await NetworkPage(visit: $0).change($0.values) }
         router.loggedIn(.get, .settings) { _, visit in try await settings(visit).page() }
         router.loggedIn(.post, .settings) { request, visit in

@@ -47,6 +47,12 @@ extension HTML {
         tr("{start} to {end}", ["start": time(start), "end": time(end)])
     }
 
+    /// A key's digits in groups, which fit a phone and can be read aloud.
+    package static func groupedKey(_ hex: String) -> HTML {
+        stride(from: 0, to: hex.count, by: 8).map { code(String(hex.dropFirst($0).prefix(8))) }
+            .joined(by: " ")
+    }
+
     package static func code(_ text: String) -> HTML { "<code>\(text)</code>" }
 
     package static func link(_ path: String, _ text: HTML) -> HTML {

@@ -40,10 +40,9 @@ struct ProposalsView {
             values.map { [HTML($0.label), text($0.old ?? ""), text($0.new)] }, showsCaption: false)
     }
 
-    /// A key comes in groups, which fit a phone and can be read aloud.
     private static func text(_ value: String) -> HTML {
         guard PublicKey(hex: value) != nil else { return HTML(user: value) }
-        return Array(value).batched(upTo: 8).map { .code(String($0)) }.joined(by: " ")
+        return .groupedKey(value)
     }
 
     private func card(_ proposal: V1.Proposal) -> HTML {

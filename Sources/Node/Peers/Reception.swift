@@ -205,8 +205,12 @@ final class Reception: Sendable {
     }
 
     private func hasKnownSigner(_ transaction: Transaction) async -> Bool {
-        (try? await store.read { access in
-            try KnownSigners.require(of: transaction, access)
-        }) != nil
+        do {
+            // A takeover key is known too, although no key is returned for it.
+            _ = try await store.read { try KnownSigners.require(of: transaction, $0) }
+            return true
+        } catch {
+            return false
+        }
     }
 }

@@ -46,9 +46,9 @@ struct ProposalList {
         for change in record.values {
             var new: HTML = HTML(user: change.newText)
             if case .account(let id) = change.new { new = try await names.link(id) }
-            if case .bytes(let bytes) = change.new { new = .hex(bytes) }
+            if case .bytes(let bytes) = change.new { new = .groupedKey(Array(bytes).hex) }
             var old: HTML = HTML(user: change.oldText ?? "")
-            if case .bytes(let bytes) = change.old { old = .hex(bytes) }
+            if case .bytes(let bytes) = change.old { old = .groupedKey(Array(bytes).hex) }
             rows.append([HTML(change.field.label), old, new])
         }
         var approvers: [HTML] = []

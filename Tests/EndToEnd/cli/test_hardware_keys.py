@@ -70,7 +70,8 @@ class HardwareKeyTests(RunningNetwork):
             (without_pin, "needs its PIN"), (f"{without_pin}&pin-value={PIN}", "give pin-source"),
             (f"{without_pin}&pin-source={PIN}", "cannot be read"), (f"pkcs11:{PIN}", "name a token's key as"),
         ]:
-            said = self.drec("account", "recover", "--allow-recovery", "yes", "--key", uri, "--account", account, code=2)
+            said = self.drec("account", "recover", "--allow-recovery", "yes", "--key", uri, "--account", account,
+                             code=2)
             self.assertEqual((said.stdout, said.stderr.count("\n")), ("", 1), said.stderr)
             self.assertIn(sentence, said.stderr)
             self.assertNotRegex(said.stderr, f"{PIN}|wr0ng-pin")

@@ -119,7 +119,8 @@ def test_three_members_replace_a_stolen_initiative():
     form = {"power": "policy", "buyerFee": "1.5"}
     assert person.ask("POST", "/my/network", {**form, "buyerFee": "much"})[0] == 422
     assert re.search(r"Buyer’s fee 2.% 1.5.%", words(person.ask("POST", "/my/network", form)[2]))
-    assert "Voting opens" in person.ask("POST", "/my/network", {**form, "sure": "yes", "password": PASSWORD})[2]
+    status, location, _ = person.ask("POST", "/my/network", {**form, "sure": "yes", "password": PASSWORD})
+    assert status == 303 and "1 of 3 approvals" in words(person.ask("GET", location)[2])
     auditors = members.propose(4, "parameters", "policy", "--auditors", "2")
     members.restart_on_day(16)
     [fee, _] = sorted(item["entry"] for item in json.loads(drec("pending", "list", "--json").stdout)["proposals"])
