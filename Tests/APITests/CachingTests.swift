@@ -65,7 +65,7 @@ import Verifier
         table["/v1/recalls/{id}/holders"] = ("/v1/recalls/14/holders", forAMoment)
         table["/v1/inspections/{id}"] = ("/v1/inspections/15", forAMoment)
         table["/v1/inspections/{id}/visits"] = ("/v1/inspections/15/visits", forAMoment)
-        table["/v1/proposals/{id}"] = ("/v1/proposals/16", forAMoment)
+        table["/v1/proposals/{id}"] = ("/v1/proposals/3", forAMoment)
         table["/v1/inspected-energy"] = ("/v1/inspected-energy?ranges=DREC101-2021-1", forAMoment)
         table["/v1/recall-plan"] = ("/v1/recall-plan?devices=D1", forAMoment)
         table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)

@@ -28,7 +28,7 @@ package struct SampleMarket: MarketGateway, DocumentGateway {
         }, at: Timestamp(1_640_000_000))
 
     static let proposal = ProposalRecord(
-        entry: LogIndex(16),
+        entry: LogIndex(3),
         value: .with {
             $0.proposer = 2
             $0.body.suspendAccount.account = 3

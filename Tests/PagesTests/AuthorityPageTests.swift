@@ -85,7 +85,7 @@ struct AuthorityPageTests {
                     $0.change = 6
                     $0.status = status
                 }))
-        #expect(body.contains("Approve an authority change") && body.contains(fact))
+        #expect(body.contains("Approve a proposal") && body.contains(fact))
     }
 
     @Test("Keys that were shown are told, with the block that was named")
@@ -111,7 +111,7 @@ struct AuthorityPageTests {
     @Test("What is missing or unknown is told as such, never left to a reader's guess")
     func odd() async throws {
         let withdrawn = try await page(.withdrawAuthorityChange(.init()), nil)
-        #expect(withdrawn.contains("Withdraw an authority change"))
+        #expect(withdrawn.contains("Withdraw a proposal"))
         let empty = try await page(.proposeAuthorityChange(.init()), nil)
         #expect(empty.contains("Propose an authority change"))
         let unknown = try await page(

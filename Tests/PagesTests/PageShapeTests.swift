@@ -57,7 +57,7 @@ struct PageShapeTests {
         #expect(try matches("(src|href|action)=\"//", in: body).isEmpty)
         #expect(try matches("(?i)<script|<style| style=| on[a-z]+=\"", in: page.plain).isEmpty)
         for table in try matches("(?s)<table>.*?</table>", in: body) {
-            #expect(table.contains("<caption>") && table.contains("<th scope=\"col\""))
+            #expect(table.contains("<caption") && table.contains("<th scope=\"col\""))
         }
         for element in ["table", "section", "div", "svg", "ul", "dl", "p", "tr", "details", "a"] {
             let opened = try matches("<\(element)[ >]", in: body).count

@@ -2,6 +2,7 @@ import ArgumentParser
 import Catalogue
 import Client
 import Foundation
+import Ledger
 import Localization
 import Primitives
 import SwiftProtobuf
@@ -60,7 +61,7 @@ struct PendingCommand: AsyncParsableCommand {
     }
 
     /// A heading, and a line for each value.
-    private static func description(of proposal: V1.Proposal) -> [String] {
+    static func description(of proposal: V1.Proposal) -> [String] {
         let values: [String] = proposal.values.map { value in
             let old: String = value.old.map { "\($0.isEmpty ? "none" : $0) → " } ?? ""
             return "    \(value.label): \(old)\(value.new.isEmpty ? "none" : value.new)"
@@ -79,14 +80,28 @@ struct PendingCommand: AsyncParsableCommand {
         let proposals: [V1.Proposal] = approvals.compactMap(\.proposal)
         proposals.flatMap(description).forEach(Output.note)
         if !proposals.isEmpty {
-            try question.show("You approve \(proposals.count.counted("proposal")).")
+            try question.ask(
+                "You approve \(proposals.count.counted("proposal")).", mustBeAnswered: true)
         }
         for approval in approvals {
-            let receipt: FinalReceipt = try await signing.submit(approval.action)
+            let receipt: FinalReceipt = try await submit(approval, signing)
             let state: Phrase? = receipt.events.first(V1.ProposalChanged.self)?
                 .phrase(at: WallClock.command.now)
             signing.report(
                 receipt, state?.description ?? receipt.sentence(AuthorityCommand.progress))
+        }
+    }
+
+    private static func submit(_ approval: AuthorityApproval, _ signing: SigningOptions)
+        async throws -> FinalReceipt
+    {
+        do {
+            return try await signing.submit(approval.action)
+        } catch ClientFailure.refused(let reason) where reason.code == .tooSoon {
+            // The refusal's usual advice is to choose a later time, which an approver cannot.
+            guard let proposal = approval.proposal else { throw ClientFailure.refused(reason) }
+            throw ClientFailure.refused(
+                Phrase("Voting opens {time} (UTC).", ["time": proposal.opens]))
         }
     }
 

@@ -104,7 +104,8 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
                 let result: StepResult = await business.result(of: Self.procedure, outcome.number)
                 // A user needs only the sale's number, whichever document the step has made.
                 let number: UInt64 = (result.sale ?? result.number).rawValue
-                signing.node.answer(result.json, or: "\(outcome.message)  (number \(number))")
+                let suffix: String = number == 0 ? "" : "  (number \(number))"
+                signing.node.answer(result.json, or: "\(outcome.message)\(suffix)")
             }
         } catch let invalid as InvalidRequest {
             let lines: [String] = RequestField.allCases.compactMap { field in

@@ -151,7 +151,9 @@ struct SigningOptions: ParsableArguments {
         _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [any AccountKey] = [],
         saying sentence: String
     ) async throws {
-        report(try await submit(action, extraKeys: extraKeys), sentence)
+        let receipt: FinalReceipt = try await submit(action, extraKeys: extraKeys)
+        report(receipt, sentence)
+        await showProposal(of: receipt)
     }
 
     /// The same, with a sentence about one of the transaction's events.
@@ -160,6 +162,15 @@ struct SigningOptions: ParsableArguments {
     ) async throws {
         let receipt = try await submit(action)
         report(receipt, receipt.sentence(sentence))
+        await showProposal(of: receipt)
+    }
+
+    /// Lets a proposer see a mistyped value. The transaction is final, so this must not fail.
+    private func showProposal(of receipt: FinalReceipt) async {
+        guard !json, let made = receipt.proposal, made.status == .open,
+            let proposal = try? await client.find(.proposal(made.proposal))
+        else { return }
+        PendingCommand.description(of: proposal).forEach(Output.note)
     }
 
     /// Prints the final transaction as JSON, or else the sentence.

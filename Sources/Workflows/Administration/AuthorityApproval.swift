@@ -15,8 +15,17 @@ package struct AuthorityApproval: Sendable {
     package init(of change: UInt64, _ client: NodeClient) async throws {
         action = .approveAuthorityChange(.with { $0.change = change })
         proposal = try await client.find(.proposal(LogIndex(change)))
-        guard proposal == nil else { return }
-        let found: V1.AuthorityChange = try await client.get(.authorityChange(change))
+        if let proposal {
+            guard proposal.status != .open else { return }
+            throw ClientFailure.refused(Phrase("This proposal is no longer open."))
+        }
+        guard let found = try await client.find(.authorityChange(change)) else {
+            throw ClientFailure.refused(
+                Phrase(
+                    english:
+                        "There is no authority change #\(change), and no proposal of that number.",
+                    or: Phrase("This proposal is no longer open.")))
+        }
         guard found.isOpen else {
             throw ClientFailure.refused(
                 Phrase(

@@ -2,12 +2,13 @@
 
 import json
 import os
+import pathlib
 import re
 
 import playwright.sync_api
 import pytest
 from harness import processes
-from harness.cluster import Network
+from harness.cluster import Network, Node
 from harness.kill_steps import build_library
 from harness.page_text import words
 from harness.portal_client import PASSWORD, Client
@@ -45,7 +46,7 @@ class Consortium:
         return re.match(r"Proposal #(\d+): 1 of 3 approvals", said).group(1)
 
     def approve(self, proposal, *numbers):
-        return [self.drec("pending", "approve", proposal, *self.member(number)) for number in numbers][-1]
+        return [self.drec("pending", "approve", proposal, "--yes", *self.member(number)) for number in numbers][-1]
 
     def status(self, account):
         return self.observer.ask(f"/v1/accounts/{account}")["status"]
@@ -61,6 +62,20 @@ class Consortium:
         person = Client(self.port)
         person.join(link.stdout.strip(), f"mia{number}")
         return person
+
+    def restore_observer(self):
+        """Starts another observer from a snapshot, which has the state but no transactions."""
+        directory = self.network.directory
+        self.drec("node", "snapshot", "create", "--config", self.observer.configuration, f"{directory}/snapshot")
+        settings = json.loads(pathlib.Path(self.observer.configuration).read_text(encoding="utf-8"))["node"]
+        ports = [f"--{name}-port={processes.free_port()}" for name in ("public", "member", "peer")]
+        self.drec("node", "snapshot", "restore", f"{directory}/snapshot", f"{directory}/observer-1", "--observer",
+                  "--genesis", settings["genesis"], "--peers", settings["peers"], *ports)
+        node = Node(directory, "observer-1")
+        self.network.nodes.append(node)
+        node.start(self.network.environment)
+        node.await_status()
+        return node
 
 
 def check_widths(urls, cookies):
@@ -82,7 +97,11 @@ def test_three_members_replace_a_stolen_initiative():
     assert "unsafe" not in drec("node", "status").stdout
     drec("account", "register", "--kind", "developer", "--name", "Village Solar", "--country", "KEN",
          "--new-key", f"{members.keys}/solar.key", *members.member(2))
-    ceilings = members.propose(1, "parameters", "set", "--day-factor-ppm", "10000000")
+    proposed = drec("parameters", "set", "--day-factor-ppm", "10000000", *members.member(1))
+    assert re.search(r"share of yield: 150.% → 1.?000.%", proposed.stderr)
+    ceilings = re.match(r"Proposal #(\d+)", proposed.stdout).group(1)
+    entry = words(observer.get(f"/entries/{ceilings}")[1].decode())
+    assert "proposed: Set parameters" in entry and "An event that" not in entry
     members.propose(1, "account", "suspend", "A5")
     members.propose(1, "account", "suspend", "A2")
     assert [members.status("A5"), members.status("A2")] == ["suspended", "active"]
@@ -94,7 +113,9 @@ def test_three_members_replace_a_stolen_initiative():
     assert "is carried out" in members.approve(suspension, 3, 4).stdout
     key = drec("key", "new", f"{members.keys}/vault.key").stdout.strip()
     successor = members.propose(2, "account", "recover", "--owner", "A1", "--takeover-key", key, "--name", "New Office")
-    assert "refusal 602" in drec("pending", "approve", successor, *members.member(3), code=1).stderr
+    assert "Give --yes" in drec("pending", "approve", successor, *members.member(3), code=64).stderr
+    assert "Voting opens" in drec("pending", "approve", successor, "--yes", *members.member(3), code=1).stderr
+    assert "no proposal" in drec("pending", "approve", "99", "--yes", *members.member(3), code=1).stderr
 
     members.restart_on_day(8)
     poll("the suspension lapses", lambda: members.status("A5") == "active")
@@ -128,6 +149,9 @@ def test_three_members_replace_a_stolen_initiative():
     assert observer.ask(f"/v1/proposals/{auditors}")["status"] == "lapsed"
     assert "--buyer-fee  1.5" in drec("parameters", "policy").stdout
     members.network.await_same_head()
+    lapsed = list(observer.pages("/v1/proposals?status=lapsed"))
+    assert len(lapsed) >= 3
+    assert list(members.restore_observer().pages("/v1/proposals?status=lapsed")) == lapsed
     assert observer.stop() == 0
     assert "all tables are equal" in drec("node", "inspect", "--config", observer.configuration, "--replay").stdout
 

@@ -47,7 +47,8 @@ extension NodeSuites {
                 #expect(Set(actions) == Set(ActionName.allCases))
                 let events = entries.flatMap(\.receipt.events)
                 let names = events.compactMap { $0.event?.described.name }
-                #expect(Set(names) == Set(EventName.allCases))
+                // Proposals need several members, which test_shared_control.py has.
+                #expect(Set(names) == Set(EventName.allCases).subtracting([.proposalChanged]))
                 // Other events stand for the movement that is unspecified.
                 let movements = events.map { $0.lotsMoved.action }
                 #expect(Set(movements) == Set(ProtoLotsAction.allCases))

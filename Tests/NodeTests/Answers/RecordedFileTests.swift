@@ -42,7 +42,10 @@ struct RecordedFileTests {
         }
         try ChainStore.found(at: copy, genesis: sample.genesis, from: SnapshotFile(path: snapshot))
         let original = try postings(in: directory.chain)
-        let facets = Facet.allCases.filter { $0.rawValue > 0 && $0 != .action }
+        // Proposals need several members, which test_shared_control.py has.
+        let facets = Facet.allCases.filter {
+            $0.rawValue > 0 && ![.action, .proposalStatus].contains($0)
+        }
         #expect(Set(original.map { $0[0] as Int64 }) == Set(facets.map(\.rawValue)))
         #expect(try postings(in: copy).symmetricDifference(original).isEmpty)
     }

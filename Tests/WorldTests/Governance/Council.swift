@@ -43,7 +43,7 @@ final class Council {
     }
 
     func approve(_ number: Int, by members: some Sequence<String>) throws {
-        for member in members { try demand("pending approve \(number)", as: member) }
+        for member in members { try demand("pending approve \(number) --yes", as: member) }
     }
 
     func openProposals() throws -> [Proposal] { try world.list("/v1/proposals?status=open") }

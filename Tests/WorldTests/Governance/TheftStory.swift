@@ -60,7 +60,7 @@ final class TheftStory {
             "device suspend D1 --reason false-data", "device reinstate D1",
             "account recover --owner A1 --takeover-key \(Council.thiefsKey)",
             "authority propose --remove authority-\(world.below(4))",
-            "pending approve \(number)", "pending cancel \(number)",
+            "pending approve \(number) --yes", "pending cancel \(number)",
         ]
         if world.oneIn(10), Council.members.contains(victim) || victim == Council.sponsor {
             try invent()
@@ -133,7 +133,7 @@ final class TheftStory {
         let before: [Change] = try world.list("/v1/parameters")
         let value = 1_500_001 + world.below(400_000)
         let number = try council.propose("parameters set --day-factor-ppm \(value)", as: honest[0])
-        let early = try world.sign("pending approve \(number)", as: honest[1])
+        let early = try world.sign("pending approve \(number) --yes", as: honest[1])
         world.require(!early.isAccepted, .governance, "a vote came before the notice ended")
         try pass(days: 7)
         try council.approve(number, by: [honest[1]])
