@@ -56,7 +56,7 @@ class FoundingTests(unittest.TestCase):
         self.join("south")
         self.assertEqual(sorted(os.listdir(self.path("south"))), ["join.json", "keys"])
         keys = sorted(os.listdir(self.path("south", "keys")))
-        self.assertEqual(keys, ["account.key", "log.key", "tls.key", "vote.key"])
+        self.assertEqual(keys, ["account.key", "log.key", "takeover.key", "tls.key", "vote.key"])
         request = self.read("south", "join.json")
         for key in keys:
             mode = stat.S_IMODE(os.stat(self.path("south", "keys", key)).st_mode)

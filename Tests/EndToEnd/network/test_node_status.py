@@ -63,7 +63,10 @@ class StatusTests(unittest.TestCase):
                            (self.network.nodes[-1], "an observer")):
             poll(node.account, lambda: self.told(node)[0] == "all is well")
             lines = self.told(node)
-            self.assertLessEqual(len(lines), 6)
+            # A trial network's unsafe settings follow the node's own state.
+            unsafe = [line for line in lines if line.startswith("unsafe")]
+            self.assertIn("one key governs", unsafe[0])
+            self.assertLessEqual(len(lines) - len(unsafe), 6)
             self.assertRegex(lines[1], r"^last block +\d+, \d+ \w+ old; 0 transactions pending$")
             self.assertIn("of 4 connected, 3 needed", lines[2])
             self.assertIn(part, lines[3])

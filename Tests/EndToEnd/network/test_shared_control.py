@@ -69,7 +69,7 @@ class Consortium:
         self.drec("node", "snapshot", "create", "--config", self.observer.configuration, f"{directory}/snapshot")
         settings = json.loads(pathlib.Path(self.observer.configuration).read_text(encoding="utf-8"))["node"]
         ports = [f"--{name}-port={processes.free_port()}" for name in ("public", "member", "peer")]
-        self.drec("node", "snapshot", "restore", f"{directory}/snapshot", f"{directory}/observer-1", "--observer",
+        self.drec("node", "snapshot", "restore", f"{directory}/snapshot", f"{directory}/observer-1",
                   "--genesis", settings["genesis"], "--peers", settings["peers"], *ports)
         node = Node(directory, "observer-1")
         self.network.nodes.append(node)
