@@ -68,7 +68,13 @@ extension World {
         }
         if checksMeter { device.meterChecked = now }
         let account = "\(auditor) in \(today.dayText.prefix(4))"
-        approvedKilowatts[account, default: [:]][device.id] = device.plant.kilowatts
+        // An approval that is only repeated after New Year vouches for no further capacity.
+        let isRepeated = approvedKilowatts.contains {
+            $0.key.hasPrefix("\(auditor) ") && $0.value[device.id] != nil
+        }
+        if !isRepeated {
+            approvedKilowatts[account, default: [:]][device.id] = device.plant.kilowatts
+        }
         require(
             approvedKilowatts[account, default: [:]].values.reduce(0, +) <= Self.reviewerKilowatts
                 || approvalsEntry == nil || !device.isInvented, .evidence,
