@@ -6,7 +6,7 @@ import Synchronization
 /// Rows that are only appended, each linked to the next one of its device.
 ///
 /// A large log lies in temporary files that are mapped and already unlinked, so the system can
-/// write it out when memory is short.
+/// write it out when memory is short. Only the pages that were used lately stay resident.
 final class RowLog: Sendable {
     struct Row {
         let energy: NanoWattHours
@@ -22,13 +22,24 @@ final class RowLog: Sendable {
     private struct Storage {
         var chunks: [(rows: UnsafeMutablePointer<Row>, isMapped: Bool)] = []
         var count = 0
+        private var accesses: Int = 0
 
-        func address(_ place: Int) -> UnsafeMutablePointer<Row> {
-            chunks[place / RowLog.chunkRows].rows + place % RowLog.chunkRows
+        mutating func address(_ place: Int) -> UnsafeMutablePointer<Row> {
+            accesses += 1
+            if accesses.isMultiple(of: RowLog.accessesPerRelease) { releasePages() }
+            return chunks[place / RowLog.chunkRows].rows + place % RowLog.chunkRows
+        }
+
+        /// Pages of a shared mapping keep their contents, and return when they are used again.
+        private func releasePages() {
+            for chunk in chunks where chunk.isMapped {
+                madvise(chunk.rows, RowLog.chunkBytes, MADV_DONTNEED)
+            }
         }
     }
 
     private static let chunkRows = 1 << 16
+    private static let accessesPerRelease: Int = 1 << 20
     private static let chunkBytes = chunkRows * MemoryLayout<Row>.stride
 
     private let storage = Mutex(Storage())
