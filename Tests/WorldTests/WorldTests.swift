@@ -53,6 +53,14 @@ struct WorldTests {
         #expect(missing == [])
     }
 
+    @Test("Energy that a final recall has cleared can be invoiced", .enabled(if: !isQuick))
+    func clearedEnergy() async throws {
+        // Its plant is still suspended when the recall becomes final.
+        let story = Story.fraud(seed: 41_582, length: 40)
+        let report = try await InProcessDriver.drive { try Stage($0).play(story) }
+        #expect(report.findings.isEmpty, "\(report.findings)")
+    }
+
     @Test("A later credit note leaves the invoice's month as it was", .enabled(if: !isQuick))
     func closedMonth() async throws {
         let actions: [Action] = [.submit, .publishPage, .openSale, .passMonth, .giveDiscount]

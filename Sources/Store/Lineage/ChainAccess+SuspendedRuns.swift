@@ -59,6 +59,21 @@ extension ChainAccess {
         }
     }
 
+    /// The D-RECs that suspensions put in doubt, less those that a final recall has decided on.
+    func undecidedRuns(_ recalls: RecallReader) throws -> [DRECRange] {
+        try Int64.fetchAll(db, sql: "SELECT DISTINCT subject FROM suspended_run")
+            .map { OversightSubject(sql: $0) }.flatMap { subject -> [DRECRange] in
+                let runs: [DRECRange] = try suspendedRuns(of: subject)
+                guard case .device(let device) = subject else { return runs }
+                return try runs.flatMap { run -> [DRECRange] in
+                    guard let decided = try recalls.decided(of: run, from: device) else {
+                        return [run]
+                    }
+                    return [run].subtracting([decided])
+                }
+            }
+    }
+
     /// The kWh that a suspension puts in doubt, by the accounts that hold or redeemed them, buy
     /// them through an escrow, or answer for them at a registry.
     ///
