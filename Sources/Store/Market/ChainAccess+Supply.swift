@@ -159,8 +159,7 @@ extension ChainAccess {
     {
         let recalled: [LotRecord] = try seriesWithRecalls().flatMap(recalled(in:))
             .flatMap(lots(meeting:))
-        let seconds: UInt64 = (try lastBlock()?.header.timeMilliseconds ?? 0) / 1_000
-        let undecided: [DRECRange] = try undecidedRuns(RecallReader(self, at: Timestamp(seconds)))
+        let undecided: [DRECRange] = try undecidedRuns(recallsAsOfLastBlock())
         let doubted: [DRECRange] = (undecided + recalled.map(\.range)).merged
             .subtracting(recalled.filter { $0.replacedBy != nil }.map(\.range))
         var months: [CivilMonth: UInt64] = [:]

@@ -89,8 +89,12 @@ extension ChainAccess {
     /// The D-RECs of a series that recalls freeze as of the last block.
     func recalled(in series: SeriesID) throws -> [DRECRange] {
         guard try hasRecalls(in: series) else { return [] }
+        return try recallsAsOfLastBlock().recalled(in: series)
+    }
+
+    func recallsAsOfLastBlock() throws -> RecallReader {
         let seconds: UInt64 = (try lastBlock()?.header.timeMilliseconds ?? 0) / 1_000
-        return try RecallReader(self, at: Timestamp(seconds)).recalled(in: series)
+        return RecallReader(self, at: Timestamp(seconds))
     }
 
     /// The work that recalls leave for an account, whatever its part in them.
