@@ -67,8 +67,11 @@ extension ConsensusMachine {
         case .hello(let hello): greet(hello, from: peer)
         case .fetch(let key):
             if let question = key.question { return answer(question: question, to: peer) }
+            let wasSettled: Bool = isSettledConfession(key, of: peer)
+            let isConfession: Bool = noteConfession(key, of: peer)
+            if wasSettled { return }
             // Whoever lost its votes has to know where those are that did not.
-            if noteConfession(key, of: peer), forgetsThrough != ConsensusMachine.unknownView {
+            if isConfession, forgetsThrough != ConsensusMachine.unknownView {
                 effects.append(.send(.hello(hello), to: peer))
             }
             answer(key, to: peer)

@@ -37,10 +37,18 @@ extension ConsensusMachine {
     /// Nobody asks for a finalization otherwise, and a release that does not know the meaning just
     /// answers. While nothing is signed there is no hello: whoever hears one may count on a memory.
     var introduction: [ConsensusMessage] {
-        guard let limit = forgetsThrough else { return [.hello(hello)] }
-        let confession = ConsensusMessage.fetch(
-            CertificateKey(epoch: epoch, view: limit, kind: .finalize))
-        return limit == ConsensusMachine.unknownView ? [confession] : [confession, .hello(hello)]
+        let isSilent: Bool = forgetsThrough == ConsensusMachine.unknownView
+        return confession + (isSilent ? [] : [.hello(hello)])
+    }
+
+    /// The message that names the last view with lost votes, if this epoch has one.
+    ///
+    /// It is still sent when that view is final: a peer that heard only "not known yet" would
+    /// otherwise never count this authority's answers again.
+    var confession: [ConsensusMessage] {
+        guard ownIndex != nil, let signsAbove, signsAbove.epoch >= epoch else { return [] }
+        let limit: View = forgetsThrough ?? signsAbove.view
+        return [.fetch(CertificateKey(epoch: epoch, view: limit, kind: .finalize))]
     }
 
     /// Whether this authority knows everything that it voted for and that still matters.
@@ -55,6 +63,13 @@ extension ConsensusMachine {
         else { return false }
         forgotten[index] = key.view
         return true
+    }
+
+    /// Whether a confession was heard before and its view is final, so that it needs no reply.
+    func isSettledConfession(_ key: CertificateKey, of peer: Peer) -> Bool {
+        guard key.kind == .finalize, key.epoch == epoch, case .authority(let index) = peer
+        else { return false }
+        return forgotten[index] == key.view && key.view <= finalised.view
     }
 
     /// Whether this authority has said that it may have forgotten its vote in a view.

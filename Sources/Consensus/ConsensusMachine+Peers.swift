@@ -16,7 +16,9 @@ extension ConsensusMachine {
     /// Whoever is silent, since it does not know its own votes, has nothing to say about them.
     mutating func answer(question: UInt64, to peer: Peer) {
         guard forgetsThrough != ConsensusMachine.unknownView else { return }
-        effects.append(.send(.hello(hello(answering: question)), to: peer))
+        for message in confession + [.hello(hello(answering: question))] {
+            effects.append(.send(message, to: peer))
+        }
     }
 
     mutating func greet(_ hello: Hello, from peer: Peer) {

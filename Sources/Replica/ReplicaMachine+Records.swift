@@ -31,12 +31,12 @@ extension ReplicaMachine {
         unkeptCertificates.removeAll(keepingCapacity: true)
     }
 
-    /// A chain that is ahead of all records looks as if votes had been lost (D5). Where this node
-    /// has voted for the last of the blocks, that vote is enough.
+    /// A chain that is ahead of all records looks as if votes had been lost (D5). A vote for the
+    /// last of the blocks is not enough, because it is deleted once that block is written.
     mutating func keepCertificates(before blocks: [FinalBlock]) {
         guard let header = blocks.last?.header else { return }
         let end = Position(epoch: Epoch(header.epoch), view: View(header.view))
-        if newestRecord.map({ $0 < end }) ?? true { keepCertificates() }
+        if newestCertificate.map({ $0 < end }) ?? true { keepCertificates() }
     }
 
     /// The block that a vote names is durable no later than the vote.
@@ -52,7 +52,9 @@ extension ReplicaMachine {
     }
 
     private mutating func keep(_ record: ReplicaRecord) {
-        newestRecord = max(newestRecord ?? record.position, record.position)
+        if case .consensus(.certificate) = record {
+            newestCertificate = max(newestCertificate ?? record.position, record.position)
+        }
         effects.append(.persist(record))
     }
 }

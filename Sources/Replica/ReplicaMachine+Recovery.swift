@@ -62,7 +62,9 @@ extension ReplicaMachine {
             countLimit: ReplicaLimits.pooledTransactions, byteLimit: ReplicaLimits.pooledBytes)
         candidates = CandidateTable(
             countLimit: ReplicaLimits.candidateBlocks, byteLimit: ReplicaLimits.candidateBytes)
-        newestRecord = records.map(\.position).max()
+        newestCertificate = records.compactMap { record -> Position? in
+            if case .certificate = record { record.position } else { nil }
+        }.max()
         silence = isSilent ? SigningPause(word: word) : nil
         consensus = ConsensusMachine(
             start: ReplicaMachine.start(start, committee), parameters: parameters,

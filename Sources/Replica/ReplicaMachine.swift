@@ -24,8 +24,8 @@ package struct ReplicaMachine {
     var keptBlocks: [(hash: Digest, height: UInt64)] = []
     /// Certificates that go to the store with the next vote.
     var unkeptCertificates: [Record] = []
-    /// Of all that was handed out to be kept, now or before the start.
-    var newestRecord: Position?
+    /// Of the certificates that were handed out to be kept, now or before the start.
+    var newestCertificate: Position?
     /// Of the own proposals in views above the final one: those with transactions.
     var ownProposals: [View] = []
     package internal(set) var effort = BlockEffort()
