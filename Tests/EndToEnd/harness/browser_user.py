@@ -6,6 +6,7 @@ import re
 
 from axe_playwright_python.sync_playwright import Axe
 
+from harness.portal_browser import reloaded
 from harness.portal_client import PASSWORD, Client
 from harness.processes import PATIENCE, poll
 
@@ -52,7 +53,9 @@ class User:
             assert text in self.text(), f"no “{text}” in: {self.text()}"
 
     def awaits(self, text, path=None):
-        poll(self.text, lambda: (self.visit(path) if path else self.page.reload()) and text in self.text())
+        if path:
+            self.visit(path)
+        poll(self.text, lambda: text in reloaded(self.page))
 
     def look(self, name):
         """The page is accessible and fits a phone."""

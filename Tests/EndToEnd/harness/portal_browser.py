@@ -9,6 +9,17 @@ from harness.processes import PATIENCE
 from harness.settings import CHROMIUM
 
 
+def reloaded(page):
+    """The text of a page after loading it again; empty if the page was just refreshing itself."""
+    try:
+        page.reload()
+        return " ".join(page.inner_text("main").split())
+    except playwright.sync_api.Error as error:
+        if not any(cause in error.message for cause in ("Not attached", "interrupted", "ERR_ABORTED")):
+            raise
+        return ""
+
+
 class PortalWalk(PortalNetwork):
     """A browser beside the network."""
 

@@ -11,6 +11,7 @@ from PIL import Image, ImageOps
 from harness import processes
 from harness.browser_user import User, invited
 from harness.cluster import Network
+from harness.portal_browser import reloaded
 from harness.portal_client import PASSWORD
 from harness.processes import poll
 from harness.settings import CHROMIUM
@@ -81,7 +82,7 @@ def publish(seller):
         seller.attach("table.csv", table.encode())
         seller.click("", "main form:has([type=file]) > div:last-child")
         seller.click("", "main form[action^='/my/jobs'][method=post].fields > div:last-child")
-        poll(seller.text, lambda: seller.page.reload() and "processing continues" not in seller.text())
+        poll(seller.text, lambda: (text := reloaded(seller.page)) and "processing continues" not in text)
     seller.menu("Projects")
     seller.click("New project page")
     seller.fill(place="Kisumu County", peopleServed="1400", currency="EUR")

@@ -5,7 +5,7 @@ import random
 import unittest
 
 from harness import processes
-from harness.portal_browser import PortalWalk
+from harness.portal_browser import PortalWalk, reloaded
 from harness.portal_client import PASSWORD
 from harness.settings import CHROMIUM
 
@@ -37,7 +37,7 @@ class ScreenWalkTests(PortalWalk):
         self.menu(page, "Reviews")
         page.click("main a:text-is('Findings')")
         page.click("button:has-text('Screen now')")
-        processes.poll("the screen has run", lambda: page.reload() and "Screen now" in page.inner_text("main"))
+        processes.poll("the screen has run", lambda: "Screen now" in reloaded(page))
 
     def test_findings_order_the_queue_and_are_dismissed_with_a_reason(self):
         dice = random.Random(1)
