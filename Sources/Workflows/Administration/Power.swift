@@ -9,7 +9,8 @@ import Wire
 
 /// The powers of the initiative that need no case: what is asked for each, and its action.
 package enum Power: String, CaseIterable, Sendable {
-    case parameters, policy, registrars, attestor, ban, rate, units, successor, seat, cancellation
+    case parameters, policy, programme, registrars, attestor, ban, rate, units, successor, seat
+    case cancellation
 
     /// A value to fill in.
     package struct Field: Sendable {
@@ -39,6 +40,7 @@ package enum Power: String, CaseIterable, Sendable {
         switch self {
         case .parameters: Phrase("Set parameters")
         case .policy: Phrase("Set quorum and fees")
+        case .programme: Phrase("Set a programme’s terms")
         case .registrars: Phrase("Name a programme’s registrars")
         case .attestor: Phrase("List an attestor")
         case .ban: Phrase("Ban an attestor")
@@ -65,6 +67,7 @@ package enum Power: String, CaseIterable, Sendable {
                 let value: String = now[keyPath: $0.value].decimal(places: $0.decimals)
                 return Field(name: $0.name, label: $0.label, value: value)
             } + [Field(name: "treasury", label: Phrase("The rest goes to"), value: treasury)]
+        case .programme: return Self.programmeFields
         case .registrars:
             let label: Phrase = Phrase("Registrars, such as A6, A9")
             return [
@@ -108,6 +111,7 @@ package enum Power: String, CaseIterable, Sendable {
         switch self {
         case .parameters: return try await Self.parameters(input, client)
         case .policy: return try await Self.policy(input, client)
+        case .programme: return try await Self.programme(input, client)
         case .registrars: return try await Self.registrars(input, client)
         case .seat: return try await Self.seat(input, client)
         case .attestor, .ban:
@@ -195,7 +199,8 @@ package enum Power: String, CaseIterable, Sendable {
         return Request(action: .proposeAuthorityChange(action))
     }
 
-    private struct Input {
+    /// Reads the fields of a form.
+    struct Input {
         let text: (String) -> String?
 
         func value<Value>(_ name: String, _ problem: Phrase, _ read: (String) -> Value?) throws

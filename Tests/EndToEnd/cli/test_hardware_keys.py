@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+import threading
 import unittest
 from unittest import mock
 
@@ -75,4 +76,25 @@ class HardwareKeyTests(RunningNetwork):
             self.assertEqual((said.stdout, said.stderr.count("\n")), ("", 1), said.stderr)
             self.assertIn(sentence, said.stderr)
             self.assertNotRegex(said.stderr, f"{PIN}|wr0ng-pin")
+        self.assertEqual(self.json("node", "status")["logSize"], before)
+
+    def test_a_token_that_is_pulled_out_before_it_signs_gives_one_sentence(self):
+        account = self.account()
+        before = self.json("node", "status")["logSize"]
+        pipe = os.path.join(processes.folder("pin"), "pin")
+        os.mkfifo(pipe)
+
+        def pull_out():
+            # Opening the pipe waits until the command has found the key, and asks for the PIN.
+            with open(pipe, "w", encoding="utf-8") as file:
+                shutil.rmtree(self.tokens)
+                file.write(PIN)
+
+        threading.Thread(target=pull_out, daemon=True).start()
+        uri = f"{self.uri().split('&')[0]}&pin-source={pipe}"
+        said = self.drec("account", "recover", "--allow-recovery", "yes", "--key", uri, "--account", account, code=2)
+        self.assertFalse(os.path.exists(self.tokens))
+        self.assertEqual((said.stdout, said.stderr.count("\n")), ("", 1), said.stderr)
+        self.assertIn("token", said.stderr)
+        self.assertNotIn(PIN, said.stderr)
         self.assertEqual(self.json("node", "status")["logSize"], before)
