@@ -157,6 +157,8 @@ let package = Package(
         .target(
             name: "Localization", dependencies: ["CTranslations", "Primitives"],
             exclude: ["translations.py"], swiftSettings: house),
+        .target(
+            name: "Shares", dependencies: ["Localization", "Primitives"], swiftSettings: house),
         .target(name: "Merkle", dependencies: ["Primitives"], swiftSettings: house),
         .target(
             name: "Consensus", dependencies: ["Primitives", "Wire", protobuf],
@@ -196,7 +198,8 @@ let package = Package(
             ],
             swiftSettings: house),
         .target(
-            name: "Registry", dependencies: ["Primitives", grdb, sqlite], swiftSettings: house),
+            name: "Registry", dependencies: ["Shares", "Primitives", grdb, sqlite],
+            swiftSettings: house),
         .target(
             name: "Peering",
             dependencies: [
@@ -207,7 +210,8 @@ let package = Package(
         .target(
             name: "Node",
             dependencies: [
-                "Primitives", "Wire", "Merkle", "Consensus", "Ledger", "Catalogue", "Verifier",
+                "CSodium", "Shares", "Primitives", "Wire", "Merkle", "Consensus", "Ledger",
+                "Catalogue", "Verifier",
                 "Replica", "Store", "Registry", "Peering", "Gateway", lifecycle, logging, metrics,
             ], swiftSettings: house),
         .target(
@@ -255,7 +259,7 @@ let package = Package(
         .target(
             name: "API",
             dependencies: [
-                "Outbound",
+                "Shares", "Outbound",
                 "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
                 "Gateway",
                 hummingbird,
@@ -287,7 +291,8 @@ let package = Package(
         .target(
             name: "Client",
             dependencies: [
-                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", grdb,
+                "Shares", "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake",
+                grdb,
                 protobuf, nioCore, nioSSL,
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
@@ -302,7 +307,8 @@ let package = Package(
         .target(
             name: "Custody",
             dependencies: [
-                "CPhotos", "CSodium", "CZxcvbn", "Catalogue", "Client", "Intake", "Ledger",
+                "Shares", "CPhotos", "CSodium", "CZxcvbn", "Catalogue", "Client", "Intake",
+                "Ledger",
                 "Localization", "Primitives", "Wire", "Workflows", grdb, logging, metrics, nioPosix,
                 lifecycle, subprocess, protobuf, system,
             ], swiftSettings: house),
@@ -310,14 +316,16 @@ let package = Package(
         .target(
             name: "Recording",
             dependencies: [
-                "Catalogue", "Client", "Connectors", "Custody", "Inboxes", "Intake", "Ledger",
+                "Shares", "Catalogue", "Client", "Connectors", "Custody", "Inboxes", "Intake",
+                "Ledger",
                 "Localization", "Primitives", "Wire", grdb, logging, subprocess, system,
             ], swiftSettings: house),
         // Orders, reports, notifications and housekeeping.
         .target(
             name: "Routines",
             dependencies: [
-                "Catalogue", "Claims", "Client", "Custody", "Intake", "Ledger", "Localization",
+                "Shares", "Catalogue", "Claims", "Client", "Custody", "Intake", "Ledger",
+                "Localization",
                 "Primitives", "Recording", "Screen", "Wire", "Workflows", grdb, logging, lifecycle,
                 subprocess, system,
             ], swiftSettings: house),
@@ -325,14 +333,16 @@ let package = Package(
         .target(
             name: "FormData",
             dependencies: [
-                "Catalogue", "Claims", "Client", "Custody", "Intake", "Localization", "Markup",
+                "Shares", "Catalogue", "Claims", "Client", "Custody", "Intake", "Localization",
+                "Markup",
                 "Primitives", "Recording", "Routines", "Workflows", httpTypes, hummingbird, nioCore,
             ], swiftSettings: house),
         // The portal's interfaces for programs.
         .target(
             name: "Endpoints",
             dependencies: [
-                "Catalogue", "Claims", "Client", "Custody", "FormData", "Gzip", "Inboxes", "Intake",
+                "Shares", "Catalogue", "Claims", "Client", "Custody", "FormData", "Gzip", "Inboxes",
+                "Intake",
                 "Ledger", "Localization", "Primitives", "Recording", "Routines", "Wire",
                 "Workflows", httpTypes, hummingbird, nioCore, lifecycle, protobuf,
             ], swiftSettings: house),
@@ -340,7 +350,8 @@ let package = Package(
         .target(
             name: "PortalKit",
             dependencies: [
-                "Catalogue", "Client", "Custody", "FormData", "Intake", "Ledger", "Localization",
+                "Shares", "Catalogue", "Client", "Custody", "FormData", "Intake", "Ledger",
+                "Localization",
                 "Markup", "Primitives", "Recording", "Wire", "Workflows", httpTypes, hummingbird,
                 nioCore, protobuf,
             ], swiftSettings: house),
@@ -355,14 +366,16 @@ let package = Package(
         .target(
             name: "TradePages",
             dependencies: [
-                "Catalogue", "Claims", "Client", "Custody", "FormData", "Intake", "Ledger",
+                "Shares", "Catalogue", "Claims", "Client", "Custody", "FormData", "Intake",
+                "Ledger",
                 "Localization", "MarketViews", "Markup", "PortalKit", "Primitives", "Recording",
                 "Routines", "Wire", "Workflows", httpTypes, hummingbird, protobuf,
             ], swiftSettings: house),
         .target(
             name: "AccountPages",
             dependencies: [
-                "Catalogue", "Client", "Custody", "FormData", "Ledger", "Localization", "Markup",
+                "Shares", "Catalogue", "Client", "Custody", "FormData", "Ledger", "Localization",
+                "Markup",
                 "PortalKit", "Primitives", "Routines", "Wire", "Workflows", httpTypes, hummingbird,
             ], swiftSettings: house),
         // The overview, the search, and the list of all pages.
@@ -388,7 +401,7 @@ let package = Package(
         .target(
             name: "Commands",
             dependencies: [
-                "Archive", "Screen", "CP11Kit", "CYields",
+                "Shares", "Archive", "Screen", "CP11Kit", "CYields",
                 "Connectors", "Outbound",
                 "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
                 "Replica",
@@ -484,7 +497,7 @@ let package = Package(
         .testTarget(
             name: "APITests",
             dependencies: [
-                "Outbound",
+                "Shares", "Outbound",
                 "Localization", "API", "Webhooks", "Gateway", "Ledger", "Catalogue", "Merkle",
                 "Verifier",
                 "Primitives", "Wire",
@@ -558,7 +571,8 @@ let package = Package(
         .testTarget(
             name: "PortalTests",
             dependencies: [
-                "Catalogue", "Client", "Connectors", "Custody", "Endpoints", "FormData", "Intake",
+                "Shares", "Catalogue", "Client", "Connectors", "Custody", "Endpoints", "FormData",
+                "Intake",
                 "Ledger", "Localization", "Mutations", "PortalSamples", "Primitives", "Recording",
                 "Routines", "Wire", "Workflows", grdb, logging,
             ], swiftSettings: house),
@@ -586,7 +600,8 @@ let package = Package(
         .testTarget(
             name: "CommandsTests",
             dependencies: [
-                "Localization", "API", "Client", "Workflows", "Commands", "Ledger", "Catalogue",
+                "Shares", "Localization", "API", "Client", "Workflows", "Commands", "Ledger",
+                "Catalogue",
                 "Pages", "Peering", "Primitives", "Registry", "SampleNetworks", logging,
             ],
             swiftSettings: house),

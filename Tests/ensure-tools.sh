@@ -59,19 +59,19 @@ missing_tools() {
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing_commands initdb:postgresql
 }
 
-# Debian's package of Prometheus would start a service, so only promtool is taken out of it.
-ensure_promtool() {
+# Debian's package of Prometheus would start a service, so only its two programs are taken out of it.
+ensure_prometheus() {
     local folder=$root/.build/tools
-    command -v promtool >/dev/null && return 0
+    command -v promtool >/dev/null && command -v prometheus >/dev/null && return 0
     mkdir -p -- "$folder"
     (
         cd -- "$folder"
         apt-get download -q prometheus || { as_root apt-get update -q && apt-get download -q prometheus; } || exit 1
-        dpkg-deb --fsys-tarfile prometheus_*.deb | tar -x ./usr/bin/promtool
+        dpkg-deb --fsys-tarfile prometheus_*.deb | tar -x ./usr/bin/promtool ./usr/bin/prometheus
         rm -f prometheus_*.deb
     ) >/dev/null 2>&1 || true
-    command -v promtool >/dev/null ||
-        fail "Debian's package prometheus could not be fetched: put promtool on the PATH, then start again."
+    { command -v promtool && command -v prometheus; } >/dev/null ||
+        fail "Debian's package prometheus could not be fetched: put it and promtool on the PATH, then start again."
 }
 
 ensure_tools() {
@@ -83,7 +83,7 @@ ensure_tools() {
     fi
     ensure_packages missing_libraries missing_python missing_tools missing_packaging_tools
     ensure_python
-    ensure_promtool
+    ensure_prometheus
     run_interruptible "$root/Tests/build-older-sodium" "$root/.build/older-sodium" ||
         fail "libsodium 1.0.18 could not be fetched from PyPI or built: check the connection, then start again."
 }

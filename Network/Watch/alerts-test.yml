@@ -15,6 +15,14 @@ tests:
       - {series: 'drec_clock_lag_seconds{instance="a"}', values: "0x2000"}
       - {series: 'drec_dropped_transactions_total{instance="a"}', values: "7x2000"}
       - {series: 'drec_uptime_seconds{instance="a"}', values: "0+60x2000"}
+      - {series: 'drec_troubles{instance="a",kind="file"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="failedRequests"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="routine"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="mail"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="source"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="backup"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="documents"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="settings"}', values: "0x2000"}
       # Seen days ago and dealt with.
       - {series: 'drec_consensus_evidence_total{instance="a"}', values: "2x2000"}
       - {series: 'drec_log_contradictions_total{instance="a"}', values: "1x2000"}
@@ -33,6 +41,14 @@ tests:
       - {series: 'drec_clock_lag_seconds{instance="b"}', values: "-4x2000"}
       - {series: 'drec_dropped_transactions_total{instance="b"}', values: "0+5x2000"}
       - {series: 'drec_uptime_seconds{instance="b"}', values: "0 60 0 60 0 60 0 60 0 60 _x1990"}
+      - {series: 'drec_troubles{instance="b",kind="file"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="failedRequests"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="routine"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="mail"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="source"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="backup"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="documents"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="settings"}', values: "1x2000"}
       # The first one ever: the series begins with it.
       - {series: 'drec_consensus_evidence_total{instance="b"}', values: "_x1000 1x1000"}
       - {series: 'drec_log_contradictions_total{instance="b"}', values: "_x1000 1x1000"}
@@ -51,6 +67,14 @@ tests:
           - {labels: '{alertname="DrecClockOff"}', value: 1}
           - {labels: '{alertname="DrecTurnsAway"}', value: 1}
           - {labels: '{alertname="DrecStartsAgain"}', value: 1}
+          - {labels: '{alertname="DrecFileDamaged"}', value: 1}
+          - {labels: '{alertname="DrecRequestsFail"}', value: 1}
+          - {labels: '{alertname="DrecRoutineFails"}', value: 1}
+          - {labels: '{alertname="DrecMailFails"}', value: 1}
+          - {labels: '{alertname="DrecSourceFails"}', value: 1}
+          - {labels: '{alertname="DrecBackupMissing"}', value: 1}
+          - {labels: '{alertname="DrecDocumentsNotCopied"}', value: 1}
+          - {labels: '{alertname="DrecSettingMissing"}', value: 1}
   - name: a node that is gone
     interval: 1m
     input_series:

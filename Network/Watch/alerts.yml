@@ -94,3 +94,59 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has started {{ $value }} times within an hour"
           do: "journalctl -u drec-node -p warning shows what ended it"
+      - alert: DrecFileDamaged
+        expr: drec_troubles{kind="file"} > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "A file of {{ $labels.instance }} is damaged or missing"
+          do: "drec node status names it; keep your older backups"
+      - alert: DrecRequestsFail
+        expr: drec_troubles{kind="failedRequests"} > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} answers requests with status 500"
+          do: "journalctl -u drec-node -p err names the routes"
+      - alert: DrecRoutineFails
+        expr: drec_troubles{kind="routine"} > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Background work of the portal of {{ $labels.instance }} fails"
+          do: "drec node status names the routine, and the log its error"
+      - alert: DrecMailFails
+        expr: drec_troubles{kind="mail"} > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} cannot send mail"
+          do: "journalctl -u drec-node has the mail program's error; mail is dropped after three days"
+      - alert: DrecSourceFails
+        expr: drec_troubles{kind="source"} > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read a partner's database"
+          do: "drec node source list says why"
+      - alert: DrecBackupMissing
+        expr: drec_troubles{kind="backup"} > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has no recent good backup"
+          do: "drec node status says why; run drec node backup"
+      - alert: DrecDocumentsNotCopied
+        expr: drec_troubles{kind="documents"} > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "Only {{ $labels.instance }} has some private documents"
+          do: "Other members must be connected, up to date and have room"
+      - alert: DrecSettingMissing
+        expr: drec_troubles{kind="settings"} > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} lacks a setting that it needs"
+          do: "drec node status names it"

@@ -50,7 +50,8 @@ package struct AccountRoutes: Sendable {
         let apply: ApplyPages = ApplyPages(pages: pages)
         router.open(.get, .register) { _, _ in try await apply.page() }
         router.on(.post, .register) { request, _ in
-            try await FileForm.receive(request, limit: CompanyPapers.byteLimit, apply.apply)
+            guard pages.settings.sponsor != nil else { return .page(ApplicationView.closed) }
+            return try await FileForm.receive(request, limit: CompanyPapers.byteLimit, apply.apply)
         }
         let move: MovePages = MovePages(pages: pages)
         router.open(.get, .move) { _, _ in move.page() }

@@ -43,6 +43,7 @@ extension PeerMessage {
         case .erase(let bytes): self = .erase(try reader.filled(bytes))
         case .fetchDocument(let bytes): self = .documentRequest(try reader.filled(bytes))
         case .documentChunk(let bytes): self = .documentChunk(try reader.filled(bytes))
+        case .documentCopy(let bytes): self = .documentCopy(try reader.filled(bytes))
         case nil: throw .unknownKind
         }
     }
@@ -55,8 +56,8 @@ extension PeerMessage {
         case 9 << 3 | 2: ConsensusLimits.runBytes
         // Two bytes of tag, from number 16 on: 20, length-delimited.
         case 0xa2: ConsensusLimits.transactionsBytes
-        // And 31 and 37.
-        case 0xfa, 0xaa: ConsensusLimits.profileBytes
+        // And 31, 37 and 38.
+        case 0xfa, 0xaa, 0xb2: ConsensusLimits.profileBytes
         default: ConsensusLimits.messageBytes
         }
     }

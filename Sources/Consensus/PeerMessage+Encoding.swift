@@ -40,6 +40,7 @@ extension PeerMessage {
         case .erasureQuestion(let bytes): message.fetchErasures = bytes
         case .documentRequest(let bytes): message.fetchDocument = bytes
         case .documentChunk(let bytes): message.documentChunk = bytes
+        case .documentCopy(let bytes): message.documentCopy = bytes
         case .erasures(let bytes): message.erasures = bytes
         case .erase(let bytes): message.erase = bytes
         }

@@ -25,6 +25,8 @@ package enum PeerMessage: Hashable, Sendable {
     /// A request for a chunk of a document, and its response; not looked at.
     case documentRequest(Data)
     case documentChunk(Data)
+    /// A request about the second copy of a document; not looked at.
+    case documentCopy(Data)
 
     /// The part that a machine takes, nil for its driver's messages.
     package var consensus: ConsensusMessage? {
@@ -35,7 +37,7 @@ package enum PeerMessage: Hashable, Sendable {
         case .hello(let hello): .hello(hello)
         case .fetch(let key): .fetch(key)
         case .fetchBlocks, .blocks, .cosign, .transactions, .profileQuestion, .profileAnswer,
-            .erasureQuestion, .erasures, .erase, .documentRequest, .documentChunk:
+            .erasureQuestion, .erasures, .erase, .documentRequest, .documentChunk, .documentCopy:
             nil
         }
     }

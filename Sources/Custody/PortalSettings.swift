@@ -9,6 +9,14 @@ package struct PortalSettings: Sendable {
     /// How users reach the operator.
     package let contact: String?
 
+    /// Whether browsers reach the portal by HTTPS.
+    package var isSecure: Bool { address.hasPrefix("https:") }
+
+    /// Browsers accept a `__Host-` cookie only over HTTPS, and only for this host.
+    package static func sessionCookie(isSecure: Bool) -> String {
+        isSecure ? "__Host-drec" : "drec"
+    }
+
     package init(address: String, sponsor: AccountID?, contact: String?) {
         self.address = address
         self.sponsor = sponsor

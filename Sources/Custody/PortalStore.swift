@@ -2,6 +2,7 @@ package import Client
 import Foundation
 package import GRDB
 import Primitives
+package import Shares
 
 /// `portal.sqlite` of one member: people, their closed keys, sessions, invitations and jobs.
 ///
@@ -10,9 +11,13 @@ import Primitives
 package struct PortalStore: Sendable {
     package let queue: DatabaseQueue
     package let clock: WallClock
+    package let shares: ShareBook
+    package let path: String
 
     /// Opens the file, and creates it where it is missing.
-    init(path: String, clock: WallClock) throws {
+    init(path: String, clock: WallClock, shares: ShareBook = ShareBook()) throws {
+        self.path = path
+        self.shares = shares
         self.clock = clock
         let descriptor = Foundation.open(path, O_CREAT | O_RDWR | O_CLOEXEC, 0o600)
         if descriptor >= 0 { Foundation.close(descriptor) }

@@ -7,6 +7,7 @@ import Intake
 import Localization
 package import Primitives
 package import Routines
+import Shares
 import Workflows
 
 /// A checked request for a step of a claim, from a page or a token.
@@ -47,7 +48,12 @@ package struct ClaimForm {
                         ["limit": StoredClaim.limit]))
             }
             claim = new
+            claim.record.copy = (try? service.find(new.id, of: account))?.claim.record.copy
         }
+        try service.context.shares.check(
+            stored: StoredClaim.bytes(of: account, in: service.folder)
+                + uploads.values.joined().reduce(0) { $0 + $1.count },
+            of: .reportFiles)
         claim.record.step = step
         claim.record.isDone = false
         claim.record.problem = nil

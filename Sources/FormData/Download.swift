@@ -72,6 +72,8 @@ extension HTTPFields {
 
 extension UnreadableDocument {
     package var httpStatus: HTTPResponse.Status {
-        status == .forbidden ? .forbidden : status == .unavailable ? .serviceUnavailable : .notFound
+        if isLost { return .gone }
+        return status == .forbidden
+            ? .forbidden : status == .unavailable ? .serviceUnavailable : .notFound
     }
 }

@@ -4,7 +4,7 @@ import HTTPTypes
 package import Hummingbird
 package import Localization
 import NIOCore
-import Synchronization
+import Primitives
 package import Workflows
 
 /// A form whose photos or papers are held in memory while it is handled.
@@ -13,9 +13,6 @@ package struct FileForm {
     static let byteLimit: Int = 250_000_000
     private static let textLimit: Int = 256 * 1_024
     private static let partLimit: Int = 200
-    /// The bytes that all forms together hold.
-    private static let held: Atomic<Int> = Atomic(0)
-    private static let heldLimit: Int = 2 * byteLimit
 
     package var values: FormValues = FormValues()
     /// A file beyond every limit is cut one byte after it, so that its check names the limit.
@@ -39,15 +36,9 @@ package struct FileForm {
         }
         form.isMultipart = true
         var received: Int = 0
-        defer { held.subtract(received, ordering: .relaxed) }
         do {
             for try await buffer in request.body {
                 received += buffer.readableBytes
-                guard held.add(buffer.readableBytes, ordering: .relaxed).newValue <= heldLimit
-                else {
-                    throw ClientFailure.failed(
-                        Phrase("Too many files are arriving. Try again shortly."))
-                }
                 guard received <= limit else { throw MultipartReader.Problem.tooLarge }
                 for piece in try reader.take(buffer.readableBytesView) { try form.take(piece) }
             }

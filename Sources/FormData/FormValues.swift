@@ -2,6 +2,7 @@ import Custody
 import Foundation
 package import Hummingbird
 import NIOCore
+import Primitives
 
 /// What a form was filled in with.
 package struct FormValues: Sendable {

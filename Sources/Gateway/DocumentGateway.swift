@@ -59,6 +59,8 @@ package enum DocumentError: Error, Equatable, Sendable {
     case forbidden
     /// No member that is reachable holds it.
     case unavailable
+    /// Every member has answered that it has no copy.
+    case lost
     /// An upload is invalid or beyond a limit; the text says why.
     case refused(String)
 }

@@ -365,6 +365,8 @@ package enum GatewayError: Error, Equatable, Sendable {
     case refusedForNow(Refusal, until: Timestamp)
     /// A profile or an erasure that does not fit the chain; the text says why.
     case profileRefused(String)
+    /// The answer needs history from before this node's snapshot; the text names the question.
+    case beforeHistory(String)
 }
 
 extension LedgerGateway {

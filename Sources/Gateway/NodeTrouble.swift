@@ -21,6 +21,21 @@ package struct NodeTrouble: Equatable, Sendable {
         case authorityAway
         case clock
         case disk
+        /// A file of the node is damaged or missing.
+        case file
+        /// Requests have failed on the node's side.
+        case failedRequests
+        /// Background work of the portal fails repeatedly.
+        case routine
+        case mail
+        /// A partner's database, which the operator has set up, cannot be read.
+        case source
+        /// The last backup is old or incomplete.
+        case backup
+        /// Private documents have no second copy.
+        case documents
+        /// A setting is missing that the node's situation needs.
+        case settings
         /// Somebody gets no more events.
         case webhook
 
@@ -28,7 +43,7 @@ package struct NodeTrouble: Equatable, Sendable {
         package var isFailure: Bool {
             switch self {
             case .notReady, .stalled, .signsNothing: true
-            case .signedTwice, .fewAuthorities, .authorityAway, .clock, .disk, .webhook: false
+            default: false
             }
         }
     }
@@ -82,7 +97,7 @@ extension NodeTrouble {
                     .disk, "only \(free / 1_000_000) MB are free on the disk",
                     advice: "Free up space: the node cannot write to a full disk."))
         }
-        return troubles + webhooks(operation)
+        return troubles + operation.watched + webhooks(operation)
     }
 
     private static func webhooks(_ operation: OperationStatus) -> [NodeTrouble] {

@@ -20,6 +20,8 @@ package struct OperationStatus: Sendable {
     package var uptimeMilliseconds: UInt64 = 0
     /// Whom this node tells of events, by id.
     package var webhooks: [Webhook] = []
+    /// Problems outside the chain: of files, documents, backups and the portal.
+    package var watched: [NodeTrouble] = []
     /// Why nothing becomes final although there is work, in one line; nil while it does.
     package var stalledBecause: String?
     /// What to do about that, in sentences.

@@ -24,7 +24,11 @@ package enum PhraseValue: Hashable, Sendable, Codable {
 
     package func text(in language: Language) -> String {
         switch self {
-        case .text(let text), .user(let text): text
+        case .text(let text): text
+        // A line break would let its author forge a line of a terminal or a mail.
+        case .user(let text):
+            text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).joined(
+                separator: " ")
         case .number(let digits): language.number(decimal: digits)
         case .day(let seconds): language.day(CivilDay(Timestamp(seconds)))
         case .month(let seconds): language.month(CivilMonth(Timestamp(seconds)))

@@ -62,16 +62,25 @@ extension MarketListing {
     /// The ways to buy without a form, above a link that leads on.
     package func terms(_ action: HTML) -> HTML {
         let rows: [HTML] = options.map { "<div class=\"choice\">\($0.html)</div>" }
-        guard !rows.isEmpty else { return "<p class=\"soft\">\(tr("Not for sale now"))</p>" }
-        return "<div class=\"stack\"><div>\(rows)</div>\(action)</div>"
+        guard !rows.isEmpty else {
+            return isStockUnknown ? unknownStock : "<p class=\"soft\">\(tr("Not for sale now"))</p>"
+        }
+        return "<div class=\"stack\"><div>\(rows)</div>\(unknownStock)\(action)</div>"
+    }
+
+    package var unknownStock: HTML {
+        guard isStockUnknown else { return .empty }
+        let text: HTML = tr(
+            "This node lacks older history, so it does not know how much is for sale.")
+        return "<p class=\"soft\">\(text)</p>"
     }
 
     package func card(_ footer: HTML) -> HTML {
         let story: String = page?.presentation.story ?? ""
         let excerpt: String =
-            story.prefix(Self.excerptLength).split(whereSeparator: \.isNewline).joined(
+            story.limited(to: Self.excerptLength).split(whereSeparator: \.isNewline).joined(
                 separator: " ")
-            + (story.count > Self.excerptLength ? "…" : "")
+            + (story.unicodeScalars.count > Self.excerptLength ? "…" : "")
         let goals: [HTML] = (page?.presentation.goals ?? []).sorted().map {
             .status($0.shortName, .neutral)
         }

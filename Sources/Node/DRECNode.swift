@@ -6,6 +6,7 @@ import Merkle
 package import Peering
 package import Primitives
 package import Registry
+package import Shares
 package import Store
 
 /// A node's parts, joined: what answers outsiders, and the services that drive the chain and keep
@@ -53,13 +54,14 @@ package struct DRECNode: Sendable {
         genesis: GenesisDocument, store: ChainStore, profiles: ProfileStore,
         authority: Authority?, peers: PeerSettings? = nil, logKey: SigningKey? = nil,
         checkpointFile: String? = nil, audience: ProfileAudience = ProfileAudience(),
-        version: String,
-        limits: NodeLimits = NodeLimits(), environment: NodeEnvironment, logger: Logger
+        version: String, limits: NodeLimits = NodeLimits(), shares: ShareBook = ShareBook(),
+        environment: NodeEnvironment, logger: Logger
     ) throws {
         if let authority { try DRECNode.requireBlocks(in: store, of: authority, logger) }
-        let inbox = Inbox(limits: limits)
+        let inbox = Inbox(limits: limits, shares: shares)
         let checked = CheckedTransactions()
         let signers = KnownSigners()
+        let admission = Admission(shares: shares, store: store, time: environment.time)
         health = NodeHealth(uptime: environment.uptime)
         health.whenStopping { [deadlines = inbox.deadlines] in
             deadlines.shorten(to: .milliseconds(limits.stopMilliseconds))
@@ -69,7 +71,7 @@ package struct DRECNode: Sendable {
         let reception = Reception(
             network: genesis.hash, inbox: inbox, checked: checked, store: store,
             questions: questions, shelf: shelf, erasures: mailbox, audience: audience,
-            logger: logger)
+            admission: admission, logger: logger)
         documentMailbox = reception.documents
         peering = try peers.map {
             try DRECNode.peering(
@@ -80,7 +82,8 @@ package struct DRECNode: Sendable {
                 name: genesis.name, hash: genesis.hash, genesis: genesis.json.canonicalBytes),
             store: store, profiles: profiles, inbox: inbox, checked: checked, signers: signers,
             health: health, version: version, environment: environment, peering: peering,
-            gate: ReadGate(limit: limits.reads), shelf: shelf, audience: audience)
+            gate: ReadGate(limit: limits.reads), shelf: shelf, audience: audience,
+            admission: admission)
         cosigner = LogCosigner(
             origin: Checkpoint.origin(name: genesis.name, network: genesis.hash), key: logKey,
             store: store, health: health, shelf: shelf, peering: peering, file: checkpointFile,
@@ -89,13 +92,12 @@ package struct DRECNode: Sendable {
         // that knows its member.
         let pause = limits.profilePauseMilliseconds
         let isTold = authority != nil || audience.source != nil
-        follower =
-            peering.flatMap { peering in
-                guard isTold else { return nil }
-                return ProfileFollower(
-                    network: genesis.hash, exchange: exchange, questions: questions,
-                    peering: peering, audience: audience, pauseMilliseconds: pause, logger: logger)
-            }
+        follower = peering.flatMap { peering in
+            guard isTold else { return nil }
+            return ProfileFollower(
+                network: genesis.hash, exchange: exchange, questions: questions,
+                peering: peering, audience: audience, pauseMilliseconds: pause, logger: logger)
+        }
         erasures = peering.map {
             ErasureFollower(
                 exchange: exchange, mailbox: mailbox, audience: audience, isTold: isTold,
@@ -116,10 +118,12 @@ package struct DRECNode: Sendable {
         let key: PublicKey? = gateway.audience.source ?? driver.peers?.tlsKey.publicKey
         let vault: DocumentVault = DocumentVault(
             gateway: gateway, settings: settings, mailbox: documentMailbox,
+            notes: DocumentNotes(logger: logger),
             node: key?.words ?? .zero, acceptsUploads: peering == nil || follower != nil)
         let market: Marketplace = Marketplace(vault)
         (gateway.documents, gateway.market) = (vault, market)
-        return DocumentService(vault: vault, market: market, logger: logger)
+        return DocumentService(
+            vault: vault, market: market, keeper: CopyKeeper(vault), logger: logger)
     }
 
     private static func peering(

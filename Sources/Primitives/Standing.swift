@@ -55,6 +55,8 @@ package struct Standing: Hashable, Sendable {
         case recallReplaced
         /// Has energy of a suspended device, whose false energy was recalled in other D-RECs.
         case madeGood
+        /// From before this node's snapshot, and possibly from a suspended device.
+        case sourceUnknown
     }
 
     /// A verdict or note that applies to some D-RECs. Facts may overlap, repeat and reach beyond

@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 package import Primitives
+package import Shares
 
 /// `documents.sqlite`: the fields and files of documents, in chunks.
 ///
@@ -17,7 +18,7 @@ package struct DocumentStore: Sendable {
             (self.author, self.commitment) = (author, commitment)
         }
 
-        fileprivate var arguments: StatementArguments {
+        var arguments: StatementArguments {
             [Int64(clamping: author.rawValue), Data(commitment.bytes)]
         }
     }
@@ -27,27 +28,19 @@ package struct DocumentStore: Sendable {
         package let key: Key
         package let stored: Timestamp
         package let entry: UInt64?
-    }
-
-    /// The operator's limits for each account.
-    package struct Quota: Equatable, Sendable {
-        package var publicBytes: Int = 100_000_000
-        package var privateBytes: Int = 2_000_000_000
-        package var uploadsPerDay: Int = 200
-
-        package init() {}
-    }
-
-    /// The limit that a document would exceed.
-    package enum QuotaExceeded: Error, Equatable {
-        case bytes(Int)
-        case uploads(Int)
+        package let number: UInt64?
+        /// The document itself, also if ``key`` names an encrypted copy of it.
+        package let original: Key
+        /// The TLS keys of the nodes that have its second copy.
+        package let holders: [PublicKey]
     }
 
     /// The number of the part that holds the fields. The caller numbers the files.
     package static let fieldsPart: Int = 0
-    private static let padding: Int = 4_096
-    private static let id: String = "(SELECT id FROM document WHERE author = ? AND commitment = ?)"
+    /// Parts from this number on are not part of the document.
+    package static let firstCachedPart: Int = 100
+    static let padding: Int = 4_096
+    static let id: String = "(SELECT id FROM document WHERE author = ? AND commitment = ?)"
     private static let schema: String = """
         CREATE TABLE document (
             id INTEGER PRIMARY KEY, author INTEGER NOT NULL, commitment BLOB NOT NULL,
@@ -62,37 +55,48 @@ package struct DocumentStore: Sendable {
         """
 
     private let queue: DatabaseQueue
-    private let quota: Quota
+    private let shares: ShareBook
 
     /// - Throws: ``RegistryError``.
-    package init(path: String, quota: Quota = Quota()) throws {
+    package init(path: String, shares: ShareBook = ShareBook()) throws {
         var migrator: DatabaseMigrator = DatabaseMigrator()
         migrator.registerMigration("1: documents") { try $0.execute(sql: Self.schema) }
+        migrator.registerMigration("2: second copies") { try $0.execute(sql: Self.copyColumns) }
         queue = try ProfileStore.open(path, migrator)
-        self.quota = quota
+        self.shares = shares
     }
+
+    package func close() throws { try queue.close() }
 
     /// Stores a document's fields durably, and reserves room for its files.
     ///
-    /// - Parameter isUpload: false for a copy from another member.
-    /// - Throws: also ``QuotaExceeded``.
+    /// - Parameters:
+    ///   - isUpload: false for a copy from another member.
+    ///   - original: the commitment of the document, if this is an encrypted copy or its key.
+    /// - Throws: also ``Shares/ShareExceeded``.
     package func add(
         _ fields: [UInt8], as key: Key, fileBytes: Int, isPublic: Bool, isUpload: Bool,
-        at now: Timestamp
+        copyOf original: Digest? = nil, at now: Timestamp
     ) async throws {
         try await write { db in
             guard try Int.fetchOne(db, sql: "SELECT \(Self.id)", arguments: key.arguments) == nil
             else { return }
             if isUpload { try countUpload(by: key.author, at: now, db) }
             let bytes: Int = Self.padding + fields.count + fileBytes
-            let limit: Int = isPublic ? quota.publicBytes : quota.privateBytes
+            // Second copies count apart, or other members could use up an author's room here.
             let used: Int? = try Int.fetchOne(
-                db, sql: "SELECT sum(bytes) FROM document WHERE author = ? AND is_public = ?",
-                arguments: [key.author.rawValue, isPublic])
-            guard (used ?? 0) + bytes <= limit else { throw QuotaExceeded.bytes(limit) }
+                db,
+                sql: """
+                    SELECT sum(bytes) FROM document
+                    WHERE author = ? AND is_public = ? AND (original IS NULL) = ?
+                    """, arguments: [key.author.rawValue, isPublic, original == nil])
+            try shares.check(
+                stored: (used ?? 0) + bytes, of: isPublic ? .publicDocuments : .privateDocuments)
             try db.execute(
-                sql: "INSERT INTO document VALUES (NULL, ?, ?, ?, ?, ?, NULL, NULL)",
-                arguments: key.arguments + [isPublic, bytes, now.rawValue])
+                sql: "INSERT INTO document VALUES (NULL, ?, ?, ?, ?, ?, NULL, NULL, ?, NULL)",
+                arguments: key.arguments + [
+                    isPublic, bytes, now.rawValue, original.map { Data($0.bytes) },
+                ])
             try Self.insert([0: fields], part: Self.fieldsPart, of: key, db)
         }
     }
@@ -101,11 +105,12 @@ package struct DocumentStore: Sendable {
         try db.execute(
             sql: "DELETE FROM upload WHERE author = ? AND time <= ? - 86400",
             arguments: [author.rawValue, now.rawValue])
-        let count: Int? = try Int.fetchOne(
-            db, sql: "SELECT count(*) FROM upload WHERE author = ?", arguments: [author.rawValue])
-        guard count ?? 0 < quota.uploadsPerDay else {
-            throw QuotaExceeded.uploads(quota.uploadsPerDay)
-        }
+        let times: [UInt64] = try UInt64.fetchAll(
+            db, sql: "SELECT time FROM upload WHERE author = ? ORDER BY time",
+            arguments: [author.rawValue])
+        let free: UInt64 = (times.first ?? 0) + Timestamp.secondsPerDay
+        try shares.check(
+            stored: times.count + 1, of: .documents, freeIn: free - min(free, now.rawValue))
         try db.execute(
             sql: "INSERT INTO upload VALUES (?, ?)", arguments: [author.rawValue, now.rawValue])
     }
@@ -151,11 +156,13 @@ package struct DocumentStore: Sendable {
         }
     }
 
-    package func remove(part: Int, of key: Key) async throws {
+    /// Replaces all chunks of a part in one transaction.
+    package func replace(part: Int, of key: Key, by chunks: [Int: [UInt8]]) async throws {
         try await write { db in
             try db.execute(
                 sql: "DELETE FROM chunk WHERE document = \(Self.id) AND part = ?",
                 arguments: key.arguments + [part])
+            try Self.insert(chunks, part: part, of: key, db)
         }
     }
 
@@ -167,14 +174,26 @@ package struct DocumentStore: Sendable {
             json_each('\($0.map(\.rawValue))'))
             """
         }
-        return try await read { db in
-            try Row.fetchAll(db, sql: "SELECT * FROM document \(condition ?? "")").compactMap {
-                row in
-                Digest(bytes: row["commitment"] as Data).map {
-                    Held(
-                        key: Key(AccountID(row["author"] as UInt64), $0),
-                        stored: Timestamp(row["stored"] as UInt64), entry: row["entry"])
-                }
+        return try await held(where: condition ?? "")
+    }
+
+    func held(where condition: String, _ values: [Data] = []) async throws -> [Held] {
+        try await read { db in
+            try Row.fetchAll(
+                db, sql: "SELECT * FROM document \(condition)",
+                arguments: StatementArguments(values)
+            ).compactMap { row in
+                let author: AccountID = AccountID(row["author"] as UInt64)
+                let holders: [UInt8] = Array(row["holders"] as Data? ?? Data())
+                let original: Digest? = (row["original"] as Data?).flatMap { Digest(bytes: $0) }
+                guard let commitment = Digest(bytes: row["commitment"] as Data) else { return nil }
+                return Held(
+                    key: Key(author, commitment), stored: Timestamp(row["stored"] as UInt64),
+                    entry: row["entry"], number: row["number"],
+                    original: Key(author, original ?? commitment),
+                    holders: stride(from: 0, to: holders.count, by: 32).compactMap {
+                        PublicKey(bytes: Array(holders[$0...].prefix(32)))
+                    })
             }
         }
     }
@@ -197,7 +216,7 @@ package struct DocumentStore: Sendable {
         }
     }
 
-    private func read<Value: Sendable>(
+    func read<Value: Sendable>(
         _ body: @escaping @Sendable (Database) throws -> Value
     ) async throws -> Value {
         do { return try await queue.read(body) } catch let error as DatabaseError {
@@ -205,7 +224,7 @@ package struct DocumentStore: Sendable {
         }
     }
 
-    private func write(_ body: @escaping @Sendable (Database) throws -> Void) async throws {
+    func write(_ body: @escaping @Sendable (Database) throws -> Void) async throws {
         do {
             try await queue.write { db in try db.explaining { try body(db) } }
         } catch let error as DatabaseError {

@@ -21,6 +21,7 @@ package struct PortalServices: Service {
     package let jobs: JobService
     package let connections: ConnectionService
     package let claims: ClaimService
+    package let restoration: Restoration
     private let erasures: FollowErasures
 
     /// - Parameters:
@@ -43,6 +44,8 @@ package struct PortalServices: Service {
         connections = ConnectionService(context, scheduler)
         claims = ClaimService(context, scheduler, children, factors: factors)
         erasures = FollowErasures(jobs, node)
+        restoration = Restoration(authenticator, connections, node)
+        scheduler.add(restoration)
 
         for size in RecordUploads.Size.allCases {
             scheduler.add(RecordUploads(size, jobs, children, otherTask: otherTask))
@@ -70,7 +73,11 @@ package struct PortalServices: Service {
     /// Finishes what a kill has left undone. It must run before the portal takes requests.
     package func prepare() async {
         jobs.files.removeTemporary()
-        // The scheduler repeats it, and logs a failure then.
+        for source in (try? PartnerSourceFile(folder: context.folder).load()) ?? [] {
+            try? await context.store.noteKey(of: source)
+        }
+        // The scheduler repeats these, and logs a failure then.
+        try? await restoration.begin()
         try? await erasures.run(at: context.clock.now)
     }
 

@@ -113,7 +113,7 @@ package struct TradeRoutes: Sendable {
         router.postFiles(.recall.route) { try await RecallPage(visit: $0).change($0.number, $1) }
         let reports: ReportPage = ReportPage(pages: router.gate.pages)
         router.open(.get, .abuseReport) { query, _ in reports.page(FormState(values: query)) }
-        router.open(.post, .abuseReport) { try await reports.receive($0, $1) }
+        router.open(.post, .abuseReport) { form, _ in try await reports.receive(form) }
     }
 
     private func addInspections(to router: PageRouter) {
@@ -128,7 +128,7 @@ package struct TradeRoutes: Sendable {
     }
 
     private func addReports(to router: PageRouter) {
-        router.get(.reports) { try ClaimsPage(visit: $0, service: claims).list($0.form) }
+        router.get(.reports) { try await ClaimsPage(visit: $0, service: claims).list($0.form) }
         router.postFiles(.reports) { try await ClaimsPage(visit: $0, service: claims).change($1) }
         router.get(.report.route) {
             try await ClaimsPage(visit: $0, service: claims).page($0.id, $0.form)

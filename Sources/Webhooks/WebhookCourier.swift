@@ -131,6 +131,6 @@ struct WebhookCourier: Sendable {
     }
 
     private func short(_ text: String) -> String {
-        String(text.prefix(WebhookCourier.failureLength))
+        text.limited(to: WebhookCourier.failureLength)
     }
 }

@@ -186,6 +186,15 @@ package nonisolated struct ProtoPeerMessage: Sendable {
     set {message = .documentChunk(newValue)}
   }
 
+  /// a canonical CopyRequest
+  package var documentCopy: Data {
+    get {
+      if case .documentCopy(let v)? = message {return v}
+      return Data()
+    }
+    set {message = .documentCopy(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Message: Equatable, Sendable {
@@ -214,6 +223,8 @@ package nonisolated struct ProtoPeerMessage: Sendable {
     case fetchDocument(Data)
     /// a canonical DocumentChunk; 36 would share its first byte with 20
     case documentChunk(Data)
+    /// a canonical CopyRequest
+    case documentCopy(Data)
 
   }
 
@@ -485,7 +496,7 @@ fileprivate nonisolated let _protobuf_package = "drec.v1"
 
 nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".PeerMessage"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}vote\0\u{1}notarization\0\u{1}nullification\0\u{1}finalization\0\u{1}hello\0\u{3}fetch_certificate\0\u{3}fetch_blocks\0\u{1}blocks\0\u{1}cosign\0\u{2}\u{a}transactions\0\u{4}\u{a}fetch_profile\0\u{1}profile\0\u{3}fetch_erasures\0\u{1}erasures\0\u{1}erase\0\u{3}fetch_document\0\u{4}\u{2}document_chunk\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}vote\0\u{1}notarization\0\u{1}nullification\0\u{1}finalization\0\u{1}hello\0\u{3}fetch_certificate\0\u{3}fetch_blocks\0\u{1}blocks\0\u{1}cosign\0\u{2}\u{a}transactions\0\u{4}\u{a}fetch_profile\0\u{1}profile\0\u{3}fetch_erasures\0\u{1}erasures\0\u{1}erase\0\u{3}fetch_document\0\u{4}\u{2}document_chunk\0\u{3}document_copy\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -692,6 +703,14 @@ nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
           self.message = .documentChunk(v)
         }
       }()
+      case 38: try {
+        var v: Data?
+        try decoder.decodeSingularBytesField(value: &v)
+        if let v = v {
+          if self.message != nil {try decoder.handleConflictingOneOf()}
+          self.message = .documentCopy(v)
+        }
+      }()
       default: break
       }
     }
@@ -774,6 +793,10 @@ nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
     case .documentChunk?: try {
       guard case .documentChunk(let v)? = self.message else { preconditionFailure() }
       try visitor.visitSingularBytesField(value: v, fieldNumber: 37)
+    }()
+    case .documentCopy?: try {
+      guard case .documentCopy(let v)? = self.message else { preconditionFailure() }
+      try visitor.visitSingularBytesField(value: v, fieldNumber: 38)
     }()
     case nil: break
     }

@@ -200,6 +200,120 @@ package nonisolated struct ProtoDocumentChunk: Sendable {
   package init() {}
 }
 
+/// Stores or recovers the second copy of a private document. Answered with a DocumentChunk whose
+/// data is a canonical CopyResponse, or empty if the request is refused.
+package nonisolated struct ProtoCopyRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// chosen by the sender, not 0
+  package var id: UInt64 = 0
+
+  package var step: ProtoCopyRequest.Step = .unspecified
+
+  package var document: UInt64 = 0
+
+  /// 32 bytes
+  package var commitment: Data = Data()
+
+  /// 32 bytes: the name of a key, or of the encrypted contents
+  package var copy: Data = Data()
+
+  /// 0 for the key or the fields, then the files
+  package var part: UInt32 = 0
+
+  package var offset: UInt32 = 0
+
+  package var data: Data = Data()
+
+  /// with part 0: the size of all encrypted files
+  package var fileBytes: UInt32 = 0
+
+  /// the reader's signed request, to find and to read
+  package var authorization: String = String()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated enum Step: SwiftProtobuf.Enum, Swift.CaseIterable {
+    package typealias RawValue = Int
+    case unspecified // = 0
+
+    /// is the copy complete?
+    case check // = 1
+    case store // = 2
+
+    /// which copies are there?
+    case find // = 3
+    case read // = 4
+
+    /// an observer asks its authority to fetch the document
+    case collect // = 5
+    case UNRECOGNIZED(Int)
+
+    package init() {
+      self = .unspecified
+    }
+
+    package init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .check
+      case 2: self = .store
+      case 3: self = .find
+      case 4: self = .read
+      case 5: self = .collect
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    package var rawValue: Int {
+      switch self {
+      case .unspecified: return 0
+      case .check: return 1
+      case .store: return 2
+      case .find: return 3
+      case .read: return 4
+      case .collect: return 5
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    package static let allCases: [ProtoCopyRequest.Step] = [
+      .unspecified,
+      .check,
+      .store,
+      .find,
+      .read,
+      .collect,
+    ]
+
+  }
+
+  package init() {}
+}
+
+package nonisolated struct ProtoCopyResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the copy; for STEP_FIND, possibly the document itself
+  package var held: Bool = false
+
+  package var copies: [Data] = []
+
+  package var data: Data = Data()
+
+  /// always set, so that the response is not empty
+  package var answered: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "drec.v1"
@@ -535,6 +649,130 @@ nonisolated extension ProtoDocumentChunk: SwiftProtobuf.Message, SwiftProtobuf._
   package static func ==(lhs: ProtoDocumentChunk, rhs: ProtoDocumentChunk) -> Bool {
     if lhs.id != rhs.id {return false}
     if lhs.data != rhs.data {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoCopyRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".CopyRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}step\0\u{1}document\0\u{1}commitment\0\u{1}copy\0\u{1}part\0\u{1}offset\0\u{1}data\0\u{3}file_bytes\0\u{1}authorization\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.id) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.step) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.copy) }()
+      case 6: try { try decoder.decodeSingularUInt32Field(value: &self.part) }()
+      case 7: try { try decoder.decodeSingularUInt32Field(value: &self.offset) }()
+      case 8: try { try decoder.decodeSingularBytesField(value: &self.data) }()
+      case 9: try { try decoder.decodeSingularUInt32Field(value: &self.fileBytes) }()
+      case 10: try { try decoder.decodeSingularStringField(value: &self.authorization) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.id != 0 {
+      try visitor.visitSingularUInt64Field(value: self.id, fieldNumber: 1)
+    }
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 2)
+    }
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 3)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 4)
+    }
+    if !self.copy.isEmpty {
+      try visitor.visitSingularBytesField(value: self.copy, fieldNumber: 5)
+    }
+    if self.part != 0 {
+      try visitor.visitSingularUInt32Field(value: self.part, fieldNumber: 6)
+    }
+    if self.offset != 0 {
+      try visitor.visitSingularUInt32Field(value: self.offset, fieldNumber: 7)
+    }
+    if !self.data.isEmpty {
+      try visitor.visitSingularBytesField(value: self.data, fieldNumber: 8)
+    }
+    if self.fileBytes != 0 {
+      try visitor.visitSingularUInt32Field(value: self.fileBytes, fieldNumber: 9)
+    }
+    if !self.authorization.isEmpty {
+      try visitor.visitSingularStringField(value: self.authorization, fieldNumber: 10)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoCopyRequest, rhs: ProtoCopyRequest) -> Bool {
+    if lhs.id != rhs.id {return false}
+    if lhs.step != rhs.step {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.copy != rhs.copy {return false}
+    if lhs.part != rhs.part {return false}
+    if lhs.offset != rhs.offset {return false}
+    if lhs.data != rhs.data {return false}
+    if lhs.fileBytes != rhs.fileBytes {return false}
+    if lhs.authorization != rhs.authorization {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoCopyRequest.Step: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STEP_UNSPECIFIED\0\u{1}STEP_CHECK\0\u{1}STEP_STORE\0\u{1}STEP_FIND\0\u{1}STEP_READ\0\u{1}STEP_COLLECT\0")
+}
+
+nonisolated extension ProtoCopyResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".CopyResponse"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}held\0\u{1}copies\0\u{1}data\0\u{1}answered\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBoolField(value: &self.held) }()
+      case 2: try { try decoder.decodeRepeatedBytesField(value: &self.copies) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.data) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.answered) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.held != false {
+      try visitor.visitSingularBoolField(value: self.held, fieldNumber: 1)
+    }
+    if !self.copies.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.copies, fieldNumber: 2)
+    }
+    if !self.data.isEmpty {
+      try visitor.visitSingularBytesField(value: self.data, fieldNumber: 3)
+    }
+    if self.answered != false {
+      try visitor.visitSingularBoolField(value: self.answered, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoCopyResponse, rhs: ProtoCopyResponse) -> Bool {
+    if lhs.held != rhs.held {return false}
+    if lhs.copies != rhs.copies {return false}
+    if lhs.data != rhs.data {return false}
+    if lhs.answered != rhs.answered {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -742,6 +742,9 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
 
   /// company papers, complaint, appeal
   case `case` // = 5
+
+  /// an account's own copy of a claim; from rules 9 on
+  case claim // = 6
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -756,6 +759,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     case 3: self = .request
     case 4: self = .message
     case 5: self = .case
+    case 6: self = .claim
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -768,6 +772,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     case .request: return 3
     case .message: return 4
     case .case: return 5
+    case .claim: return 6
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -780,6 +785,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     .request,
     .message,
     .case,
+    .claim,
   ]
 
 }
@@ -3716,7 +3722,7 @@ nonisolated extension ProtoRevocationReason: SwiftProtobuf._ProtoNameProviding {
 }
 
 nonisolated extension ProtoDocumentKind: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DOCUMENT_KIND_UNSPECIFIED\0\u{1}DOCUMENT_KIND_PAGE\0\u{1}DOCUMENT_KIND_EVIDENCE\0\u{1}DOCUMENT_KIND_REQUEST\0\u{1}DOCUMENT_KIND_MESSAGE\0\u{1}DOCUMENT_KIND_CASE\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DOCUMENT_KIND_UNSPECIFIED\0\u{1}DOCUMENT_KIND_PAGE\0\u{1}DOCUMENT_KIND_EVIDENCE\0\u{1}DOCUMENT_KIND_REQUEST\0\u{1}DOCUMENT_KIND_MESSAGE\0\u{1}DOCUMENT_KIND_CASE\0\u{1}DOCUMENT_KIND_CLAIM\0")
 }
 
 nonisolated extension ProtoSuspensionReason: SwiftProtobuf._ProtoNameProviding {

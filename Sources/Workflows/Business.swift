@@ -180,7 +180,7 @@ package struct Business: Sendable {
     /// - Throws: ``UnreadableDocument`` unless it has its contents.
     package func document(_ number: LogIndex) async throws -> OpenedDocument {
         let opened: OpenedDocument = try await documents.open([header(number)])[0]
-        guard opened.status == .found else { throw UnreadableDocument(opened.status) }
+        guard opened.status == .found else { throw UnreadableDocument(opened) }
         return opened
     }
 
@@ -197,8 +197,14 @@ package struct Business: Sendable {
     package func threads(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
         guard !numbers.isEmpty else { return [] }
         let found: [V1.Thread] = try await client.all(.threads(numbers))
+        return Self.threads(found, try await documents.open(found.flatMap(\.documents)))
+    }
+
+    private static func threads(_ found: [V1.Thread], _ documents: [OpenedDocument])
+        -> [DocumentThread]
+    {
         let opened: [LogIndex: [OpenedDocument]] = Dictionary(
-            grouping: try await documents.open(found.flatMap(\.documents)), by: \.header.thread)
+            grouping: documents, by: \.header.thread)
         return found.compactMap { thread in
             thread.documents.first.flatMap {
                 DocumentThread(opened[$0.thread] ?? [], sales: thread.sales)
@@ -216,13 +222,32 @@ package struct Business: Sendable {
         return thread
     }
 
-    /// One page of the account's threads of a kind, newest first.
+    /// Threads with only the documents that a list needs, newest first. Anybody can start a thread
+    /// with this account and fill it.
+    func outlines(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
+        var found: [V1.Thread] = []
+        for batch in numbers.batched(upTo: V1.pageLimit) {
+            found += try await client.all(.threads(Array(batch)))
+        }
+        var opened: [OpenedDocument] = try await documents.open(
+            found.flatMap { $0.essentials(for: account) })
+        // A forward sale's accepted request is known only from the seller's message.
+        let accepted: Set<LogIndex> = Set(
+            opened.filter { $0.type == .accepted }.compactMap(\.refers)
+        )
+        .subtracting(opened.map(\.header.number))
+        opened += try await documents.open(
+            found.flatMap(\.documents).filter { accepted.contains($0.number) })
+        return Self.threads(found, opened.sorted { $0.header.number < $1.header.number })
+    }
+
+    /// One page of the account's threads of a kind as ``outlines(_:)``, newest first.
     package func threads(
         of kind: ProtoDocumentKind, after cursor: String?, limit: Int = V1.pageLimit
     ) async throws -> (threads: [DocumentThread], next: String?) {
         let page = try await client.page(
             .documents(party: account, starts: kind), after: cursor, limit: limit)
-        let found: [DocumentThread] = try await threads(page.items.map(\.number))
+        let found: [DocumentThread] = try await outlines(page.items.map(\.number))
         guard !found.contains(where: { $0.first.status == .forbidden }) else {
             throw UnreadableDocument(.forbidden)
         }

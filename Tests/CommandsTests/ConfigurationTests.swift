@@ -4,6 +4,7 @@ import Foundation
 import Logging
 import Pages
 import Registry
+import Shares
 import Testing
 
 /// What a node is told by flags, environment and file, and what it says of what is wrong.
@@ -95,7 +96,7 @@ struct ConfigurationTests {
         let factors = key + ".csv"
         try "country,average_g_per_kwh\nKEN,90\n".write(
             toFile: factors, atomically: false, encoding: .utf8)
-        let values = [
+        var values = [
             "portal.factors": factors,
             "data": data, "genesis": genesis, "voteKey": key, "public.host": "::1",
             "public.port": "0", "member.host": "localhost", "member.port": "65535",
@@ -113,7 +114,10 @@ struct ConfigurationTests {
             "documents.publicMegabytes": "3", "documents.privateMegabytes": "4",
             "documents.perDay": "5",
         ]
-        #expect(Set(values.keys) == Set(NodeConfiguration.settings.keys))
+        let older: [Share] = [.publicDocuments, .privateDocuments, .documents]
+        for share in Share.allCases where !older.contains(share) { values["shares.\(share)"] = "6" }
+        let unused = older.map { "shares.\($0)" }
+        #expect(Set(values.keys).union(unused) == Set(NodeConfiguration.settings.keys))
         var environment: [String: String] = [:]
         for (setting, name) in NodeConfiguration.settings { environment[name] = values[setting] }
         let configuration = try NodeConfiguration.load(
@@ -125,9 +129,8 @@ struct ConfigurationTests {
         #expect(configuration.peerHost == "::" && configuration.peerPort == 7_601)
         #expect(configuration.observers == .nobody && configuration.peers == key)
         #expect(configuration.profileReaders == key && configuration.profilesFrom == "south")
-        let quota = configuration.documents
-        #expect(quota.publicBytes == 3_000_000 && quota.privateBytes == 4_000_000)
-        #expect(quota.uploadsPerDay == 5)
+        #expect(older.map { configuration.shares[$0] } == [3, 4, 5])
+        #expect(configuration.shares[.applications] == 6)
         let limits = configuration.limits
         #expect(limits.requestsPerSecond == 0 && limits.burst == 7 && limits.connections == 900)
         #expect(limits.connectionsPerAddress == 9 && limits.limitsLoopback)

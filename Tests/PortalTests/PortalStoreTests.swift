@@ -3,6 +3,7 @@ import Foundation
 import GRDB
 import Intake
 import Primitives
+import Shares
 import Testing
 
 @testable import Custody
@@ -126,8 +127,8 @@ struct PortalStoreTests {
                 try await store.upload(
                     "a.csv", .reads, size: size, for: AccountID(account), key, .init(), at: 1)
             }
-            let first = try await upload(1 << 30)
-            await #expect(throws: UploadQuota.Exceeded.self) { try await upload(1) }
+            let first = try await upload(1_100_000_000)
+            await #expect(throws: ShareExceeded.self) { try await upload(1) }
             _ = try await upload(1, for: 3)
             try await store.end(first, .done, at: 2)
             _ = try await upload(1)

@@ -62,6 +62,9 @@ struct ImportMatrix {
                 Row(
                     "Localization", level: 2, own: ["CTranslations", "Primitives"],
                     others: ["Synchronization"]),
+                Row(
+                    "Shares", level: 3, own: ["Localization", "Primitives"],
+                    others: ["Synchronization"]),
                 Row("Merkle", level: 2, own: ["Primitives"]),
                 // Reads and writes its own messages; knows no other.
                 Row("Consensus", level: 2, own: ["Primitives", "Wire"]),
@@ -95,7 +98,7 @@ struct ImportMatrix {
                     // Mutex comes with the toolchain.
                     others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
                 Row(
-                    "Registry", level: 5, own: toOne,
+                    "Registry", level: 5, own: toOne.union(["Shares"]),
                     // Mutex comes with the toolchain.
                     others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
                 Row(
@@ -107,12 +110,14 @@ struct ImportMatrix {
                     ]),
                 Row("Gateway", level: 5, own: toThree.union(["Catalogue"])),
                 Row(
-                    "Node", level: 6, own: toFour.union(shells).union(["Catalogue"]),
+                    "Node", level: 6, own: toFour.union(shells).union(["Catalogue", "Shares"]),
                     // Mutex and flock come with the toolchain.
                     others: ["ServiceLifecycle", "Logging", "Metrics", "Synchronization", "Glibc"]),
                 Row(
                     "API", level: 6,
-                    own: toThree.union(["Localization", "Catalogue", "Gateway", "Outbound"]),
+                    own: toThree.union([
+                        "Localization", "Catalogue", "Gateway", "Outbound", "Shares",
+                    ]),
                     // Mutex and atomics come with the toolchain.
                     others: ["Hummingbird", "NIO", "Synchronization"]),
                 // Knows proof files, since a page may hold one.
@@ -138,7 +143,10 @@ struct ImportMatrix {
                     ]),
                 Row(
                     "Client", level: 5,
-                    own: ["Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake"],
+                    own: [
+                        "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake",
+                        "Shares",
+                    ],
                     // Mutex and flock come with the toolchain.
                     others: [
                         "GRDB", "NIO", "NIOSSL", "AsyncHTTPClient", "Synchronization", "Glibc",
@@ -155,7 +163,7 @@ struct ImportMatrix {
                         "Localization", "Catalogue", "Client", "Node", "API", "Markup", "Pages",
                         "Workflows", "Archive", "Custody", "Recording", "Routines", "Endpoints",
                         "Webhooks", "Claims", "Connectors",
-                        "Outbound", "Screen",
+                        "Outbound", "Screen", "Shares",
                         "CStorage", "CP11Kit", "CYields",
                     ]),
                     others: nil),
@@ -170,7 +178,7 @@ struct ImportMatrix {
     private static let portal: [Row] = {
         let common: Set = [
             "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
-            "Workflows", "Claims",
+            "Workflows", "Claims", "Shares",
         ]
         let services = common.union(["Custody", "Recording", "Routines"])
         let pages = services.union(["FormData", "Markup", "PortalKit"])

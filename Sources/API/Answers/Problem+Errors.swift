@@ -4,6 +4,7 @@ import Hummingbird
 import Ledger
 import NIOCore
 import Primitives
+import Shares
 import Verifier
 
 extension Problem {
@@ -15,6 +16,7 @@ extension Problem {
             case let refusal as Refusal: Problem(refusal)
             case let error as GatewayError: Problem(error)
             case let error as DocumentError: Problem(error)
+            case let error as ShareExceeded: Problem(error)
             case let error as InvalidFilter:
                 .badParameter(error.name, wanted: "valid values, separated by commas")
             case let error as RangeTooWideError: .rangeTooWide(error)
@@ -72,12 +74,26 @@ extension Problem {
                 Problem(
                     status: .forbidden, code: "notPermitted", title: "The key may not see this.",
                     detail: reason)
+            case .beforeHistory(let question):
+                Problem(
+                    status: .notFound, code: "notHeld", title: "Not stored on this node.",
+                    detail:
+                        "It began from a snapshot, and does not know \(question). "
+                        + "Ask a node with the whole history."
+                )
             case .refusedForNow(let refusal, let time): Problem(refusal, until: time)
             case .profileRefused(let reason):
                 Problem(
                     status: .unprocessableContent, code: "profileRefused",
                     title: "The profile or the order does not match the chain.", detail: reason)
             }
+    }
+
+    private init(_ error: ShareExceeded) {
+        self.init(
+            status: .tooManyRequests, code: "shareExceeded", title: "A limit is reached.",
+            detail: error.description, members: ["share": .string(error.share.rawValue)])
+        headers[.retryAfter] = error.retrySeconds.map { String($0) }
     }
 
     /// A proof that this node cannot make.

@@ -19,6 +19,7 @@ struct ProblemMiddleware: RouterMiddleware {
     typealias Context = BasicRequestContext
 
     let report: @Sendable (FailureReport) -> Void
+    let count: @Sendable (HTTPResponse.Status) -> Void
 
     func handle(
         _ request: Request, context: BasicRequestContext,
@@ -36,6 +37,9 @@ struct ProblemMiddleware: RouterMiddleware {
                         code: problem.code, errorType: String(describing: type(of: error))))
             }
             response = problem.response
+        }
+        if response.status == .tooManyRequests || response.status.kind == .serverError {
+            count(response.status)
         }
         return ProblemMiddleware.dress(response, for: request)
     }

@@ -31,10 +31,13 @@ extension OpenAPI {
         ]),
         "Contents": .object([
             "documents": .list(
-                .object([
-                    "status": .words(["erased", "forbidden", "found", "unavailable", "unknown"]),
-                    "contents": .orNull(.ref("Profile")),
-                ]))
+                .object(
+                    [
+                        "status": .words(["erased", "forbidden", "found", "unavailable", "unknown"]
+                        ),
+                        "contents": .orNull(.ref("Profile")),
+                        "lost": .described(.boolean, "No member has a copy."),
+                    ], optional: ["lost"]))
         ]),
         "ExternalIds": .object(["externalIdHashes": .list(.hash)]),
         "ResolvedDevices": .object([

@@ -1,6 +1,7 @@
 import HTTPTypes
 package import Hummingbird
 import NIOCore
+import Shares
 
 /// What stands before a port's routes: it counts requests of each client, and says so.
 package struct PortResponder: HTTPResponder {
@@ -72,9 +73,12 @@ package struct PortResponder: HTTPResponder {
     private func answer(
         to request: Request, of client: ClientAddress?, _ context: Context
     ) async throws -> Response {
-        let response = try await ready.keeping(
-            routes.respond(to: Self.naming(client, in: request), context: context.routes),
-            to: request)
+        // Shares count by visitor, without learning the address.
+        let visitor: Consumer? = client.map { .visitor($0.hashValue) }
+        let routed: Response = try await Consumer.$current.withValue(visitor) {
+            try await routes.respond(to: request, context: context.routes)
+        }
+        let response = try await ready.keeping(routed, to: request)
         let isEndless = response.headers[.contentType] == PublicRoutes.eventType
         guard isEndless, request.method == .get else { return response }
         let place = client.flatMap { listeners.place(for: $0) }
@@ -82,16 +86,6 @@ package struct PortResponder: HTTPResponder {
             return ProblemMiddleware.dress(Problem.tooManyListenersOfOne.response, for: request)
         }
         return PortResponder.ending(response, with: request, holding: place)
-    }
-
-    /// Lets the portal limit its public forms by client, without learning the address.
-    private static func naming(_ client: ClientAddress?, in request: Request) -> Request {
-        guard request.method == .post, request.head.path?.hasPrefix("/v1/") != true,
-            let name = HTTPField.Name("Drec-Client")
-        else { return request }
-        var head: HTTPRequest = request.head
-        head.headerFields[name] = String(client.hashValue)
-        return Request(head: head, body: request.body)
     }
 
     /// An answer without an end, which ends when its client closes the connection, also on one side

@@ -21,15 +21,20 @@ package enum Audience: Sendable {
 ///   - audience: whether the routes of members are there at all.
 ///   - metrics: the metrics in Prometheus' text format.
 ///   - report: told of each request that failed on the node's side.
+///   - count: told of each response with status 429 or 5xx.
 ///   - events: where listeners hear from; the port's own where none is given.
+///   - middleware: runs around every route, inside the layer of problem documents.
 package func makeRouter(
     for audience: Audience, gateway: any LedgerGateway, events: EventFeed? = nil,
+    middleware: (any MiddlewareProtocol<Request, Response, BasicRequestContext>)? = nil,
     metrics: @escaping @Sendable () -> String,
-    report: @escaping @Sendable (FailureReport) -> Void
+    report: @escaping @Sendable (FailureReport) -> Void,
+    count: @escaping @Sendable (HTTPResponse.Status) -> Void = { _ in }
 ) -> Router<BasicRequestContext> {
     let router = Router(
         context: BasicRequestContext.self, options: .autoGenerateHeadEndpoints)
-    router.add(middleware: ProblemMiddleware(report: report))
+    router.add(middleware: ProblemMiddleware(report: report, count: count))
+    if let middleware { router.add(middleware: middleware) }
     let events = events ?? EventFeed(gateway: gateway)
     routeTable(for: audience, events: events, metrics: metrics).install(in: router)
     return router

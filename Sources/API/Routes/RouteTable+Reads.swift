@@ -11,9 +11,11 @@ extension RouteTable {
         _ path: String, _ operation: OpenAPI.Operation,
         _ make: @escaping @Sendable (RequestParameters) async throws -> Answer
     ) {
-        add(.get, path, operation) { request, context in
+        add(.get, path, operation) { [gateway] request, context in
             let asked = try RequestParameters(request, context, taking: operation.queries)
-            return try await make(asked).response(to: request)
+            var response: Response = try await make(asked).response(to: request)
+            await gateway.noteMissingHistory(in: &response, of: path)
+            return response
         }
     }
 
@@ -92,6 +94,7 @@ extension RouteTable {
             }
             // One address, two forms.
             response.headers[.vary] = "Accept"
+            await gateway.noteMissingHistory(in: &response, of: path)
             return response
         }
     }

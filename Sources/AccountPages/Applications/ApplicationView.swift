@@ -74,6 +74,11 @@ struct ApplicationView {
                         The member who runs this portal is reviewing it. Log in again later to see \
                         your next steps, or <a>get in touch</a>.
                         """,
-                        link: .help.at("contact"))), logOut))
+                        link: .help.at("contact"))), logOut,
+                .folded(
+                    tr("Withdraw the application"),
+                    .paragraph(tr("This deletes your application, your papers and your login."))
+                        + .button(tr("Yes, withdraw it"), .logOut, ["again": "yes"], isGrave: true))
+            ))
     }
 }

@@ -19,9 +19,36 @@ struct HelpView {
                     """
                 )),
             .columns(owners, buyers), .columns(aggregators, auditors),
-            .columns(administrators, contactCard), PrivacyView.card,
+            .columns(administrators, contactCard), PrivacyView.card, restored,
         ]
         return PortalPage(Phrase("Help"), menu: .help, body: "\(parts)")
+    }
+
+    private var restored: HTML {
+        let card: HTML = topic(
+            tr("If this portal was restored from a backup"),
+            tr(
+                """
+                Certificates, readings and sales are on the ledger, of which other members have \
+                copies.
+                """
+            ),
+            tr(
+                """
+                Logins, tokens, orders, uploads and inbox data from after the backup are lost. \
+                Their keys appear under <a>People</a> as key files: end them.
+                """, link: .people),
+            tr(
+                "Send open invitations again, restart your webhooks, and check your email settings."
+            ),
+            tr("Replace the secret of each <a>inbox</a> that has stopped.", link: .sources),
+            tr(
+                """
+                If a login is locked, end its access and invite the user again, or ask the \
+                operator.
+                """
+            ))
+        return "<div id=\"restored\">\(card)</div>"
     }
 
     private var owners: HTML {

@@ -27,7 +27,7 @@ struct LoginPages: EntrancePages {
         let appliesAgain: Bool = values["again"] == "yes"
         if let cookie {
             if appliesAgain, let application = try await authenticator.application(cookie) {
-                try await authenticator.store.withdraw(application.id)
+                try await authenticator.withdraw(application)
             }
             try await authenticator.logOut(cookie)
         }
@@ -45,6 +45,12 @@ struct LoginPages: EntrancePages {
                 LoginView(values: values).code, cookie: cookie, seen: authenticator.mark(of: name))
         case .wrong: problem = Phrase("Incorrect name or password.")
         case .wait(let seconds): problem = CredentialFields.tooManyAttempts(wait: seconds)
+        case .locked:
+            problem = Phrase(
+                """
+                This login is locked, because its password was changed after the backup that the \
+                portal was restored from. Ask an administrator of your account, or the operator.
+                """)
         case .busy: problem = Phrase("Too many people are logging in right now. Please try again.")
         }
         return .page(login(values, problem: problem))

@@ -26,7 +26,7 @@ enum PeopleForm: Equatable {
         } else if let choice = values.filled("codes") {
             self = .requireCodes(choice == "required")
         } else if values["do"] == "program" {
-            let name = String(values["program"].prefix(PeopleForm.nameLimit))
+            let name = values["program"].limited(to: PeopleForm.nameLimit)
             let roles = RoleChoice.forTokens.roles(chosen: values["lent"]) ?? .metering
             let days: UInt64? = values["days"] == "0" ? nil : values["days"] == "365" ? 365 : 90
             self =
@@ -35,7 +35,7 @@ enum PeopleForm: Equatable {
                 : .createToken(name: name, roles, days: days)
         } else if values.filled("delegate") != nil {
             self = .delegate(RoleChoice.forDelegates.roles(chosen: values["lent"]) ?? [])
-        } else if !(1...PeopleForm.nameLimit).contains(values["name"].count) {
+        } else if !(1...PeopleForm.nameLimit).contains(values["name"].unicodeScalars.count) {
             self = .invalid(
                 field: "name",
                 Phrase("Enter a name of up to {limit} characters.", ["limit": PeopleForm.nameLimit])

@@ -31,11 +31,22 @@ struct SettingsPage: Sendable {
                     isCurrent: $0.id == current)
             })
         return .page(
-            SettingsView(model: model, problems: problems.mapValues(\.localized), notice: notice)
-                .page)
+            SettingsView(
+                model: model, problems: problems.mapValues(\.localized), notice: notice + renewal
+            )
+            .page)
+    }
+
+    private var renewal: HTML {
+        guard visitor.mustChangePassword else { return .empty }
+        return .notice(
+            tr("This portal was restored from a backup. Choose a new password to continue."), .bad)
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
+        guard !visitor.mustChangePassword || values["do"] == "password" else {
+            return try await page()
+        }
         switch values["do"] {
         case "password":
             return try await changePassword(values.exact("old"), to: values.exact("new"))
@@ -75,10 +86,14 @@ struct SettingsPage: Sendable {
         if let problem = PasswordRule.problem(in: new, of: [visitor.login, visitor.name]) {
             return try await page(["new": problem])
         }
+        guard !visitor.mustChangePassword || new != old else {
+            return try await page(["new": Phrase("Choose another password than the old one.")])
+        }
         let proof = try await authenticator.change(old, to: new, cookie)
         if let problem = proof.problem(ifWrong: CredentialFields.wrongPassword) {
             return try await page(["old": problem])
         }
+        if visitor.mustChangePassword { return .redirect(.overview) }
         return try await page(notice: .done(tr("Your password is changed.")))
     }
 }

@@ -120,6 +120,10 @@ extension Standing.Note: Phrased {
         case .offerExpired: Phrase("{amount} kWh in an offer that has expired", ["amount": amount])
         case .inEscrow: Phrase("{amount} kWh in escrow for a buyer", ["amount": amount])
         case .deviceSuspended: Phrase("{amount} kWh from a suspended device", ["amount": amount])
+        case .sourceUnknown:
+            Phrase(
+                "{amount} kWh that may be from a suspended device: this node lacks the history",
+                ["amount": amount])
         case .producerSuspended:
             Phrase("{amount} kWh from a suspended producer", ["amount": amount])
         case .recallOpen:
@@ -146,6 +150,7 @@ extension Standing.Note: Phrased {
         case .offerExpired: Phrase("in an offer that has expired")
         case .inEscrow: Phrase("in escrow for a buyer")
         case .deviceSuspended: Phrase("from a suspended device")
+        case .sourceUnknown: Phrase("possibly from a suspended device: this node lacks the history")
         case .producerSuspended: Phrase("from a suspended producer")
         case .recallOpen: Phrase("recalled, which is not final yet")
         case .recalled: Phrase("recalled")

@@ -96,6 +96,7 @@ extension ProtoDocumentKind: Labelled {
         case .request: Phrase("Purchase request")
         case .message: Phrase("Message")
         case .case: Phrase("Case")
+        case .claim: Phrase("Claim")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }

@@ -80,6 +80,8 @@ package struct MarketListing: Sendable {
     package let devices: Devices
     package var offer: OfferRecord?
     package var available: Stock = Stock()
+    /// Whether more may be available, which a node that began from a snapshot cannot tell.
+    package var isStockUnknown: Bool = false
 
     package init(_ number: LogIndex, seller: AccountRecord, page: Page?, devices: Devices) {
         (self.number, self.seller, self.page, self.devices) = (number, seller, page, devices)
@@ -137,6 +139,10 @@ extension MarketListing: Described {
         }
         Field("reviewed", "Reviewed", .flag, about: "All its devices.") { $0.devices.areReviewed }
         Field("availableKilowattHours", "Available now", .kilowattHours) { $0.kilowattHours }
+        Field(
+            "availableUnknown", "Unknown on this node", .flag,
+            about: "More may be available: this node lacks the history."
+        ) { $0.isStockUnknown }
         Field("vintages", "Year generated", .list(.small)) { $0.available.vintages }
         Field("grades", "Grade", .list(.choice), about: "Of the energy for sale.") { $0.grades }
         Field("forward", "Future energy", .flag) { $0.sellsForward }

@@ -1,4 +1,5 @@
 import Foundation
+import Shares
 
 extension NodeClient {
     /// Sends a request, and repeats it for up to a minute while the node rate-limits this address.
@@ -13,9 +14,15 @@ extension NodeClient {
         RequestCounter.current?.add(1)
         var waited: UInt64 = 0
         while true {
-            let answer = try await perform(request, by: transport.send)
+            // A request with a preference waits for a block.
+            let answer: Answer =
+                prefer == nil
+                ? try await perform(request, by: transport.send)
+                : try await Turn.waiting { try await perform(request, by: transport.send) }
             let pause = NodeClient.pause(after: answer)
-            guard answer.status == 429, waited + pause <= NodeClient.waitSeconds else {
+            guard answer.status == 429, waited + pause <= NodeClient.waitSeconds,
+                !answer.isShareUsedUp
+            else {
                 return answer
             }
             tell(
@@ -70,5 +77,12 @@ extension NodeClient {
     private static func namesPort(_ url: String) -> Bool {
         let host = url.split(separator: "/", omittingEmptySubsequences: false).dropFirst(2).first
         return host?.split(separator: "]").last?.contains(":") ?? false
+    }
+}
+
+extension NodeClient.Answer {
+    /// Whether a share is exceeded for longer than a client waits.
+    fileprivate var isShareUsedUp: Bool {
+        problem?.code == "shareExceeded" && retryAfter ?? .max > NodeClient.waitSeconds
     }
 }

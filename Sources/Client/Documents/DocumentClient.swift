@@ -14,6 +14,8 @@ package struct OpenedDocument: Sendable {
 
     package let header: V1.DocumentHeader
     package let status: Status
+    /// Whether it is unavailable because no member has a copy.
+    package fileprivate(set) var isLost: Bool = false
     /// Checked against the chain's commitment.
     package let contents: Document?
 
@@ -44,6 +46,7 @@ package final class DocumentClient: Sendable {
         struct Item: V1.Response {
             let status: OpenedDocument.Status
             let contents: CanonicalJSON?
+            let lost: Bool?
         }
 
         let documents: [Item]
@@ -104,8 +107,11 @@ package final class DocumentClient: Sendable {
                 throw ClientFailure.failed("the node returned another number of documents")
             }
             let network: Digest = try await network()
-            opened += zip(batch, found.documents).map {
-                OpenedDocument($0, $1.contents, network: network, status: $1.status)
+            opened += zip(batch, found.documents).map { header, item in
+                var document: OpenedDocument = OpenedDocument(
+                    header, item.contents, network: network, status: item.status)
+                document.isLost = item.lost == true
+                return document
             }
         }
         return opened

@@ -32,12 +32,23 @@ struct BackupCommand: AsyncParsableCommand {
         }
         var backup = try NodeBackup(settingsFile: config, to: target)
         let manifest = try await BackupFile.filling(directory) {
-            try await backup.write(keys: keys, replaying: replay)
+            do { return try await backup.write(keys: keys, replaying: replay) } catch {
+                LastBackup.note(problems: ["\(error)".singleLine], in: backup.data)
+                throw error
+            }
         }
-        guard !json else { return Output.json(manifest.json) }
+        LastBackup.note(problems: manifest.problems ?? [], in: backup.data)
+        if json { Output.json(manifest.json) } else { describe(manifest) }
+        if let problems = manifest.problems {
+            throw ClientFailure.failed(
+                "\(problems.joined(separator: "; ")). The rest is saved. Keep your older backups")
+        }
+    }
+
+    private func describe(_ manifest: BackupManifest) {
         Output.line(
             "\(directory): \(manifest.files.count.counted("file")) through block "
-                + "\(manifest.height), checked")
+                + "\(manifest.height), \(manifest.problems == nil ? "checked" : "with damage")")
         let names = manifest.keys.map(\.path).joined(separator: ", ")
         Output.line(
             keys.map { "\($0): \(names). Store it apart from the backup" }

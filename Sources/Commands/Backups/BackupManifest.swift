@@ -28,6 +28,8 @@ struct BackupManifest: Codable {
     let files: [File]
     /// These are kept apart.
     let keys: [File]
+    /// The damage that the backup has found; nil if there was none.
+    let problems: [String]?
 
     static func load(from backup: String) throws -> BackupManifest {
         let path = "\(backup)/\(name)"
@@ -51,11 +53,14 @@ struct BackupManifest: Codable {
         try DurableFile.create("\(backup)/\(Self.name)", with: Array(try encoder.encode(self)))
     }
 
+    var hasPortal: Bool { files.contains { $0.path == "portal/portal.sqlite" } }
+
     var json: CanonicalJSON {
         [
             "time": .string(time), "network": .string(network), "height": .unsigned(height),
             "files": .array(files.map { .string($0.path) }),
             "keys": .array(keys.map { .string($0.path) }),
+            "problems": .array((problems ?? []).map { .string($0) }),
         ]
     }
 }

@@ -1,6 +1,7 @@
 import Client
 import Foundation
 import GRDBSQLite
+import Primitives
 
 /// Copies SQLite databases that another process is writing.
 enum DatabaseCopy {
@@ -17,6 +18,16 @@ enum DatabaseCopy {
             line != "ok" && !line.hasPrefix("NULL value in withdrawn.")
         }
         if let fault { throw ClientFailure.failed("the copy of \(source) is damaged: \(fault)") }
+    }
+
+    /// SQLite's first complaint about a file; nil if it has none, or cannot check the file now.
+    static func damage(of path: String) -> String? {
+        do {
+            return try run("PRAGMA quick_check(1)", on: path) { $0 != "ok" }?.singleLine
+        } catch {
+            return ["malformed", "not a database"].first { "\(error)".contains($0) }
+                .map { "SQLite reports \"\($0)\"" }
+        }
     }
 
     /// - Returns: the first line of the statement's result that is wanted.

@@ -1,13 +1,16 @@
 import Client
 import Foundation
 import Ledger
+import Node
 import Primitives
+import Recording
+import Registry
 import Store
 
 /// Copies everything that a node needs to come back, while it runs or is stopped.
 struct NodeBackup {
     /// Files in the portal's folder that are databases, secret or temporary.
-    private static let skippedPrefixes = ["portal.", "upload-", "source-", "template-"]
+    private static let skippedPrefixes = ["portal."] + UploadFiles.temporaryPrefixes
 
     private let configuration: NodeConfiguration
     private let settingsFile: String
@@ -15,7 +18,10 @@ struct NodeBackup {
     private var files: [String: BackupManifest.File] = [:]
     /// Their hashes are taken after the checks, which may write to them.
     private var databases: [String] = []
-    private var data: String { configuration.data }
+    /// Damage that does not keep the rest from being saved.
+    private var problems: [String] = []
+
+    var data: String { configuration.data }
 
     init(settingsFile: String, to target: String) throws {
         configuration = try NodeConfiguration.load(file: settingsFile, flags: [:])
@@ -30,7 +36,7 @@ struct NodeBackup {
     mutating func write(keys: String?, replaying: Bool) async throws -> BackupManifest {
         try copySettings()
         try copyLooseFiles()
-        if exists("portal/portal.sqlite") { try copyDatabase("portal/portal.sqlite") }
+        try copyUnlessDamaged("portal/portal.sqlite")
         // An old copy has a sender's next delta refused. Without one it could be squeezed.
         let sent = names(in: "portal").filter {
             $0.contains(SentReadings.marker) && !$0.hasSuffix("-journal")
@@ -40,12 +46,13 @@ struct NodeBackup {
         // Uploads and profiles that have come since the first pass.
         try copyLooseFiles()
         try copyDatabase("registry.sqlite")
-        if exists("documents.sqlite") { try copyDatabase("documents.sqlite") }
+        try copyUnlessDamaged("documents.sqlite")
         let genesis = try GenesisFile.load(configuration.genesis)
         let chain = try ChainStore(path: NodeFiles.chain(target), genesis: genesis, creating: false)
         let head = try chain.load().head
         let authorities = try chain.authorities()
         try chain.close()
+        try await checkDocuments(network: genesis.hash)
         if replaying { try await replay() }
         for path in databases {
             files[path] = .init(path: path, sha256: try BackupFile.read("\(target)/\(path)"))
@@ -54,7 +61,8 @@ struct NodeBackup {
             version: ProgramVersion.number, time: SystemClock.now.description,
             network: genesis.hash.hex, height: head.height.rawValue,
             authorities: authorities.members.count,
-            files: files.values.sorted { $0.path < $1.path }, keys: try copyKeys(to: keys))
+            files: files.values.sorted { $0.path < $1.path }, keys: try copyKeys(to: keys),
+            problems: problems.isEmpty ? nil : problems)
         try manifest.write(to: target)
         return manifest
     }
@@ -85,6 +93,26 @@ struct NodeBackup {
     private mutating func copyDatabase(_ path: String) throws {
         try DatabaseCopy.make(of: "\(data)/\(path)", at: "\(target)/\(path)")
         databases.append(path)
+    }
+
+    private mutating func copyUnlessDamaged(_ path: String) throws {
+        guard exists(path) else { return }
+        do { try copyDatabase(path) } catch {
+            guard let fault = DatabaseCopy.damage(of: "\(data)/\(path)") else { throw error }
+            unlink("\(target)/\(path)")
+            problems.append("\(path) is damaged and was left out (\(fault))")
+        }
+    }
+
+    private mutating func checkDocuments(network: Digest) async throws {
+        guard databases.contains("documents.sqlite") else { return }
+        let store: DocumentStore = try DocumentStore(path: NodeFiles.documents(target))
+        let damaged: [UInt64] = try await store.damagedDocuments(network: network)
+        try store.close()
+        unlink(NodeFiles.documents(target) + "-journal")
+        guard let first = damaged.first else { return }
+        problems.append(
+            "documents.sqlite has \(damaged.count.counted("damaged document")), such as \(first)")
     }
 
     private mutating func copySettings() throws {

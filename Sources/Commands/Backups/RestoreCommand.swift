@@ -1,7 +1,9 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Primitives
+import Routines
 
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -29,14 +31,27 @@ struct RestoreCommand: AsyncParsableCommand {
         let manifest = try BackupManifest.load(from: backup)
         guard let to else {
             try read(manifest, into: nil)
+            if let problem = manifest.problems?.first {
+                throw ClientFailure.failed("\(backup) can be restored, but \(problem)")
+            }
             let checked = keys == nil ? "complete; --keys also checks its keys" : "complete"
             return say(manifest, ["\(backup) is \(checked)"])
         }
         try await BackupFile.filling(to) {
             try read(manifest, into: to)
             try writeSettings(manifest, in: to)
+            guard manifest.hasPortal else { return }
+            // The portal acts on it at its first start, before it lets anybody in.
+            try RestoreNote(
+                time: Moment(argument: manifest.time)?.timestamp ?? Timestamp(0),
+                isLedgerComplete: manifest.authorities > 1
+            ).write(to: PortalFiles.folder(to))
         }
-        say(manifest, ["restored into \(to)"] + nextSteps(manifest, settings: "\(to)/node.json"))
+        for problem in manifest.problems ?? [] { Output.note("drec: in this backup, \(problem)") }
+        say(
+            manifest,
+            ["restored into \(to)"] + portalLosses(manifest)
+                + nextSteps(manifest, settings: "\(to)/node.json"))
     }
 
     private func say(_ manifest: BackupManifest, _ lines: [String]) {
@@ -98,6 +113,17 @@ struct RestoreCommand: AsyncParsableCommand {
         }
         let whole: CanonicalJSON = ["node": .object(node)]
         try DurableFile.replace(path, with: whole.canonicalBytes)
+    }
+
+    private func portalLosses(_ manifest: BackupManifest) -> [String] {
+        guard manifest.hasPortal else { return [] }
+        return [
+            "The portal will end all sessions and invitations, stop webhooks, "
+                + "and tell the administrators.",
+            manifest.authorities > 1
+                ? "Passwords and inbox secrets that were replaced after the backup will not work."
+                : "Every user must choose a new password, and every inbox needs a new secret.",
+        ]
     }
 
     private func nextSteps(_ manifest: BackupManifest, settings: String) -> [String] {

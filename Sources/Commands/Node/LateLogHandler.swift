@@ -5,6 +5,12 @@ import Logging
 /// The server gives each request a logger with its number, which `StreamLogHandler` would format at
 /// once, and hardly any request is logged.
 struct LateLogHandler: LogHandler {
+    /// Operators filter the log by `[Portal]`, whichever of its modules writes a line.
+    private static let portalModules: Set<String> = [
+        "Custody", "Recording", "Routines", "Endpoints", "PortalKit", "AccountPages", "FleetPages",
+        "TradePages",
+    ]
+
     private let stream: StreamLogHandler
     var metadata = Logger.Metadata()
     var logLevel = Logger.Level.info
@@ -19,6 +25,8 @@ struct LateLogHandler: LogHandler {
     func log(event: LogEvent) {
         var stream = stream
         stream.metadata = metadata
+        var event: LogEvent = event
+        if Self.portalModules.contains(event.source) { event.source = "Portal" }
         stream.log(event: event)
     }
 }

@@ -198,7 +198,7 @@ struct NodeCommand: AsyncParsableCommand {
                     Output.line(
                         "rules".padding(to: 13)
                             + "\(rules), under which only clients prevent double "
-                            + "claims: the initiative should run drec parameters set --rules 7")
+                            + "claims: the initiative should run drec parameters set --rules 9")
                 }
                 if let safety = try? await NetworkSafety(member.client) {
                     for risk in safety.risks {

@@ -6,7 +6,7 @@ package import Node
 package import Pages
 import Peering
 package import Primitives
-package import Registry
+package import Shares
 
 /// How one process of a node is set up. What all nodes of a network share is the genesis document.
 package struct NodeConfiguration: Equatable, Sendable {
@@ -46,7 +46,8 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var profilesFrom: String?
     /// How much the public and the member port take on.
     package var limits: ServerLimits
-    package var documents: DocumentStore.Quota
+    /// The operator's limits, where they differ from the usual ones.
+    package var shares: [Share: Int]
     /// trace, debug, info, notice, warning, error or critical.
     package var logLevel: String
     /// The operator's word that an authority whose record of its votes is lost may sign again. It
@@ -83,7 +84,12 @@ package struct NodeConfiguration: Equatable, Sendable {
     }
 
     /// Every setting and the environment's name for it.
-    package static let settings = [
+    package static let settings: [String: String] = Share.allCases.reduce(into: otherSettings) {
+        let words: String = $1.rawValue.map { $0.isUppercase ? "_\($0)" : $0.uppercased() }.joined()
+        $0[$1.setting] = "DREC_NODE_SHARES_" + words
+    }
+
+    private static let otherSettings = [
         "data": "DREC_NODE_DATA", "genesis": "DREC_NODE_GENESIS",
         "voteKey": "DREC_NODE_VOTE_KEY", "public.host": "DREC_NODE_PUBLIC_HOST",
         "public.port": "DREC_NODE_PUBLIC_PORT", "member.host": "DREC_NODE_MEMBER_HOST",
@@ -168,7 +174,7 @@ package struct NodeConfiguration: Equatable, Sendable {
             peers: reader.optionalPath("peers"), observers: reader.observers("observers"),
             profileReaders: reader.optionalPath("profileReaders"),
             profilesFrom: reader.name("profilesFrom"), limits: reader.limits(),
-            documents: reader.documentQuota(),
+            shares: reader.shares(),
             logLevel: reader.level("log.level", default: "info"))
         reader.checkKeys()
         reader.checkPorts(of: configuration)

@@ -14,6 +14,7 @@ import Primitives
 import Registry
 import Replica
 import ServiceLifecycle
+import Shares
 import Store
 import UnixSignals
 import Wire
@@ -23,11 +24,15 @@ enum NodeRunner {
     static func run(_ configuration: NodeConfiguration) async throws {
         if let name = SignatureSelfTest.firstFailure() { throw NodeError.signatureProfile(name) }
         let logger = makeLogger(configuration)
-        var site = try site(configuration)
+        let site = try site(configuration)
         let metrics = PrometheusRegistry()
         MetricsSystem.bootstrap(metrics)
         try FileOwner.check(configuration.data)
         let lock = try DirectoryLock(directory: configuration.data)
+        let files = FileWatch(
+            data: configuration.data,
+            needsBackups: configuration.portal != nil || configuration.peers == nil)
+        let shares = ShareBook(configuration.shares)
         let genesis = try GenesisFile.load(configuration.genesis)
         let store = try NodeFiles.openChain(at: NodeFiles.chain(configuration.data), genesis)
         let profiles = try registry(at: NodeFiles.registry(configuration.data))
@@ -38,37 +43,26 @@ enum NodeRunner {
             logKey: try configuration.logKey.map { try KeyFile.load($0) },
             checkpointFile: NodeFiles.checkpoint(configuration.data),
             audience: try audience(configuration, store),
-            version: ProgramVersion.number, environment: SystemClock.environment, logger: logger)
-        let documents = node.addDocuments(try DocumentSettings(configuration), logger: logger)
+            version: ProgramVersion.number, shares: shares, environment: SystemClock.environment,
+            logger: logger)
+        let documents = node.addDocuments(
+            try DocumentSettings(configuration, shares), logger: logger)
         await documents.eraseWithdrawn()
-        let limits = serverLimits(configuration)
         let events = EventFeed(gateway: node.gateway)
         // Stopped in reverse order: the announcement, then the ports, and the driver last.
         let optional: [(any Service)?] = [node.peering, node.follower, node.erasures, documents]
         var services: [any Service] = [node.driver, DamageWatch(node, logger: logger)]
         services += optional.compactMap(\.self) + [ClaimIndexer(node, logger: logger)]
         services += [node.cosigner, webhooks(node, events, configuration, logger)]
-        let start = StartNotice(ports: 2)
-        for (audience, host, port, name) in [
-            (Audience.everyone, configuration.publicHost, configuration.publicPort, "public"),
-            (.members, configuration.memberHost, configuration.memberPort, "member"),
-        ] {
-            let router = router(
-                node, audience: audience, site: site, events: events, metrics: metrics,
-                logger: logger)
-            let server = application(
-                router, host: host, port: port, name: name, limits: limits,
-                lastingPaths: PageRoutes.lastingPaths, logger: logger, listens: start.listens)
-            services.append(ListeningServer(server: server, host: host, port: port))
-        }
-        if let portal = configuration.portal {
-            site.isInPortal = true
-            let router = router(
-                node, audience: .portal, site: site, events: events, metrics: metrics,
-                logger: logger)
-            services += try await self.portal(
-                portal, configuration, node, store, profiles, router, limits, logger)
-        }
+        let ports = HTTPPorts(
+            node: node, site: site, events: events, metrics: metrics,
+            limits: serverLimits(configuration),
+            shares: shares, logger: logger)
+        services += ports.servers(configuration)
+        let portal = try await portal(configuration, store, profiles, ports)
+        services += portal?.services ?? []
+        services.append(
+            TroubleWatch(node, checks(files, documents, portal, ports.failures), logger: logger))
         let limit = StopLimit(logger)
         services += [StoppingNotice(node.health), limit]
         try await serve(ServiceGroup(configuration: group(of: services, logger)))
@@ -78,6 +72,21 @@ enum NodeRunner {
         limit.isOver()
         logger.info("stopped")
         withExtendedLifetime(lock) {}
+    }
+
+    private static func checks(
+        _ files: FileWatch, _ documents: DocumentService, _ portal: RunningPortal?,
+        _ failures: FailedRequests
+    ) -> [TroubleWatch.Check] {
+        [
+            .init("the node's directory") {
+                try await files.troubles(
+                    afterFailures: failures.count + (portal?.failingRoutines ?? 0))
+            },
+            .init("documents.sqlite") { try await documents.troubles() },
+            .init("portal/portal.sqlite") { try await portal?.troubles() ?? [] },
+            .init("requests") { failures.troubles },
+        ]
     }
 
     /// Allows no more connections than the process may have open files.
@@ -90,7 +99,7 @@ enum NodeRunner {
 
     private static func site(_ configuration: NodeConfiguration) throws -> PublicSite {
         var site = PublicSite(
-            address: configuration.publicAddress,
+            address: configuration.publicAddress ?? configuration.portal?.address,
             members: try configuration.publicMembers.map { try MembersFile.load($0) } ?? [:])
         site.portal = configuration.portal?.link
         // Whoever reaches the portal directly reaches the public port too, if it listens there.

@@ -13,22 +13,30 @@ import Primitives
 import Registry
 import Routines
 import ServiceLifecycle
+import Shares
 import Store
 import Wire
 
 extension NodeRunner {
-    /// The portal: its port, and what works while nobody looks.
+    /// The portal: its port, and what works while nobody looks. Nil if the node has none.
     static func portal(
-        _ portal: NodeConfiguration.Portal, _ configuration: NodeConfiguration,
-        _ host: DRECNode, _ store: ChainStore, _ profiles: ProfileStore,
-        _ router: Router<BasicRequestContext>,
-        _ limits: ServerLimits,
-        _ logger: Logger
-    ) async throws -> [any Service] {
+        _ configuration: NodeConfiguration, _ store: ChainStore, _ profiles: ProfileStore,
+        _ ports: HTTPPorts
+    ) async throws -> RunningPortal? {
+        guard let portal = configuration.portal else { return nil }
+        let host: DRECNode = ports.node
+        let logger: Logger = ports.logger
         let node: HostNode = HostNode(host, store, profiles)
         let chain: StoredChain = StoredChain(
             network: host.gateway.network.hash, store: store, registry: profiles)
-        let context: PortalContext = try PortalFiles.open(configuration, logger: logger)
+        let context: PortalContext = try PortalFiles.open(
+            configuration, shares: ports.shares, logger: logger)
+        if configuration.signingWord?.givesUpLostBlocks == true,
+            var note = RestoreNote(in: context.folder)
+        {
+            note.isLedgerComplete = false
+            try note.write(to: context.folder)
+        }
         let channels: NotificationChannels = NotificationChannels(
             address: portal.link,
             mailer: portal.mail.map {
@@ -42,19 +50,24 @@ extension NodeRunner {
         await services.prepare()
         let settings: PortalSettings = PortalSettings(
             address: portal.link, sponsor: portal.sponsor, contact: portal.contact)
+        let router: Router<BasicRequestContext> = ports.router(
+            for: .portal,
+            portal: .init { try await EndpointRoutes.sender(of: $0, services, settings) })
         Program.portalPages?.add(router, services, settings)
         let platform: PlatformService = EndpointRoutes.add(
             to: router, services, settings, chain: chain)
-        var limits = limits
+        var limits = ports.limits
         // A file of a slow line may take its time.
         limits.requestSeconds = 1_800
         let server = application(
             router, host: portal.host, port: portal.port, name: "portal", limits: limits,
             logger: logger)
-        return [
-            services, platform,
-            ListeningServer(server: server, host: portal.host, port: portal.port),
-        ]
+        return RunningPortal(
+            portal: services,
+            others: [
+                platform, ListeningServer(server: server, host: portal.host, port: portal.port),
+            ],
+            cannotTellVisitorsApart: settings.isSecure && limits.clientHeader == nil)
     }
 }
 
@@ -98,7 +111,10 @@ enum PortalFiles {
     static func folder(_ data: String) -> String { "\(data)/portal" }
 
     /// Opens the portal's files, and makes them where they are missing.
-    static func open(_ configuration: NodeConfiguration, logger: Logger = Logger(label: "drec"))
+    static func open(
+        _ configuration: NodeConfiguration, shares: ShareBook = ShareBook(),
+        logger: Logger = Logger(label: "drec")
+    )
         throws -> PortalContext
     {
         let folder = folder(configuration.data)
@@ -108,7 +124,7 @@ enum PortalFiles {
             client: NodeClient(
                 publicURL: address(configuration.publicHost, configuration.publicPort),
                 memberURL: address(configuration.memberHost, configuration.memberPort),
-                clock: .command),
+                clock: .command), shares: shares,
             logger: logger)
     }
 

@@ -8,7 +8,33 @@ import Wire
 struct PortalCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "portal", abstract: "Give a member's portal users, or irradiance data.",
-        subcommands: [Invite.self, IrradianceCommand.self])
+        subcommands: [Invite.self, Unlock.self, IrradianceCommand.self])
+
+    struct Unlock: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "unlock",
+            abstract: "Let a user log in whom a restore has locked out.",
+            discussion: """
+                The password of the backup then serves to choose a new one. The user has replaced \
+                that password, so somebody else may know it: do this while you speak with the user.
+                Example: drec portal unlock jane --config node-0/node.json
+                """)
+
+        @Argument(help: "The user's login.") var login: String
+        @Option(help: "The node's configuration file, JSON.") var config: String
+        @Flag(help: "Print JSON.") var json: Bool = false
+
+        func run() async throws {
+            let configuration: NodeConfiguration = try NodeConfiguration.load(
+                file: config, flags: [:])
+            guard configuration.portal != nil,
+                try await PortalFiles.open(configuration).store.unlock(login.lowercased())
+            else { throw ClientFailure.refused("this portal has no locked login \(login)") }
+            guard !json else { return Output.json(["unlocked": .string(login)]) }
+            Output.line(
+                "\(login) can log in with the password of the backup, and must choose a new one")
+        }
+    }
 
     struct Invite: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

@@ -20,18 +20,21 @@ enum PortalWorker {
             ChildRequest.self, from: FileHandle.standardInput.readToEnd() ?? Data())
         let task: any ChildTask = try request.task(among: tasks)
         Thread.detachNewThread {
-            while getppid() == node { usleep(50_000) }
+            var isLowered: Bool = false
+            while getppid() == node {
+                // At the lowest priority from the start, a small file would starve on a busy node.
+                if !isLowered, clock() > CLOCKS_PER_SEC {
+                    lowerPriority()
+                    isLowered = true
+                }
+                usleep(50_000)
+            }
             _exit(1)
         }
         limit(RLIMIT_DATA.rawValue, to: ChildRequest.memoryBytes)
         limit(RLIMIT_CPU.rawValue, to: task.processorSeconds)
         limit(RLIMIT_CORE.rawValue, to: 0)
-        // Consensus and requests go first, for processors and for memory. Both are best effort.
-        for thread in (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/task"))
-            ?? []
-        {
-            setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(thread) ?? 0, 19)
-        }
+        // If memory runs out, the kernel ends this process before the node.
         try? FileHandle(forWritingAtPath: "/proc/self/oom_score_adj")?
             .write(contentsOf: Data("1000".utf8))
         try FileHandle.standardOutput.write(
@@ -48,6 +51,15 @@ enum PortalWorker {
         limit(RLIMIT_CPU.rawValue, to: PhotoEncoder.processorSeconds)
         limit(RLIMIT_CORE.rawValue, to: 0)
         _exit(try PhotoEncoder.runChild(side: Int32(side)))
+    }
+
+    /// Lets consensus and requests go first. It is best effort.
+    private static func lowerPriority() {
+        for thread in (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/task"))
+            ?? []
+        {
+            setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(thread) ?? 0, 19)
+        }
     }
 
     /// Lowers a soft limit.

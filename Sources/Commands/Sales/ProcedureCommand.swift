@@ -124,7 +124,7 @@ extension SigningOptions {
             return try await work(
                 Business(try signer(), channel: .cli, preparePhoto: PhotoEncoder.prepare))
         } catch let error as UnreadableDocument {
-            throw error.status == .unavailable
+            throw error.status == .unavailable && !error.isLost
                 ? ClientFailure.failed(error.phrase) : .refused(error.phrase)
         }
     }

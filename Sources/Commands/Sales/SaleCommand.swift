@@ -71,7 +71,7 @@ struct SaleCommand: AsyncParsableCommand {
             }
             guard !csv else { return Output.bytes(DelimitedText.bytes(of: earnings.table)) }
             let lines: [String] = earnings.rows.map {
-                "\($0.month.text)  \($0.project)  invoiced \($0.invoiced)  "
+                "\($0.month.text)  \($0.project.singleLine)  invoiced \($0.invoiced)  "
                     + "received \($0.received.decimal)  overdue \($0.overdue.decimal)"
             }
             signing.node.answer(

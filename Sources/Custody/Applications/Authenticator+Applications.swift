@@ -3,6 +3,7 @@ import Foundation
 package import Ledger
 import Localization
 package import Primitives
+import Shares
 import SwiftProtobuf
 package import Wire
 import Workflows
@@ -69,6 +70,7 @@ extension Authenticator {
     )
         async throws -> String
     {
+        try context.spend(.applications)
         let key = try KeyFile.random()
         let takeover = try KeyFile.random()
         let (person, box) = try await newcomer(credentials, AccountID(0), key, sheet: takeover)
@@ -185,6 +187,12 @@ extension Authenticator {
     package func application(_ cookie: String) async throws -> Application? {
         guard let (_, session, _) = try await open(cookie), !session.waits else { return nil }
         return try await store.application(of: session.person)
+    }
+
+    /// Deletes an application, unless the ledger has its key: only the applicant can decrypt that.
+    package func withdraw(_ application: Application) async throws {
+        guard try await account(of: application.publicKey) == nil else { return }
+        try await store.withdraw(application)
     }
 
     // MARK: Recovery

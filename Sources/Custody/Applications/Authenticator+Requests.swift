@@ -2,6 +2,7 @@ package import Client
 import GRDB
 import Ledger
 import Primitives
+import Shares
 import SwiftProtobuf
 import Wire
 import Workflows
@@ -12,6 +13,7 @@ extension Authenticator {
     package func requestAccess(to account: V1.Account, as credentials: Credentials) async throws
         -> String
     {
+        try context.spend(.moves)
         let key: SigningKey = try KeyFile.random()
         let (person, box) = try await newcomer(credentials, AccountID(0), key)
         // No kind marks it as a move, which no sponsor decides.

@@ -19,13 +19,38 @@ package struct CompanyPapers: Sendable {
     }
 }
 
+/// Papers are files beside the database, which would otherwise be rewritten with them at each
+/// erasure. A row is stored before its file, so a file without a row can always be deleted.
 extension PortalStore {
-    /// The papers of all applications together.
-    static let paperBytes: Int = 1_000_000_000
+    private static let paperPrefix: String = "papers-"
 
+    private var folder: String { URL(filePath: path).deletingLastPathComponent().path }
+
+    static func newPaperFile() -> String { paperPrefix + Seal.random(16).hex }
+
+    func save(_ paper: DocumentFile, as file: String) throws {
+        try DurableFile.replace("\(folder)/\(file)", with: paper.bytes, isSecret: true)
+    }
+
+    /// Leaves out a paper whose file a kill has kept from being written.
     package func papers(of person: Int64) async throws -> [DocumentFile] {
-        try await read("SELECT * FROM application_file WHERE person = \(person) ORDER BY rowid") {
-            DocumentFile(name: $0["name"], bytes: $0.bytes("bytes"))
+        let rows: [(name: String, file: String?, bytes: [UInt8])] = try await read(
+            "SELECT * FROM application_file WHERE person = \(person) ORDER BY rowid"
+        ) { ($0["name"], $0["file"], $0.bytes("bytes")) }
+        return rows.compactMap { row in
+            guard let file = row.file else { return DocumentFile(name: row.name, bytes: row.bytes) }
+            return FileManager.default.contents(atPath: "\(folder)/\(file)").map {
+                DocumentFile(name: row.name, bytes: Array($0))
+            }
+        }
+    }
+
+    func removeUnusedPapers() async throws {
+        let names: [String] = try FileManager.default.contentsOfDirectory(atPath: folder)
+            .filter { $0.hasPrefix(Self.paperPrefix) }
+        let used: [String] = try await read("SELECT file FROM application_file") { $0["file"] }
+        for name in names where !used.contains(where: name.hasPrefix) {
+            unlink("\(folder)/\(name)")
         }
     }
 

@@ -3,6 +3,7 @@ import Foundation
 import GRDB
 import Ledger
 package import Primitives
+import Shares
 package import Wire
 package import Workflows
 
@@ -87,27 +88,22 @@ extension PortalStore {
         try await write("DELETE FROM invitation WHERE public_key = \(key)")
     }
 
-    /// Applications that may wait for a decision.
-    private static let applicationLimit = 500
     /// An application is deleted this long after it was made.
     package static let applicationSeconds: UInt64 = 90 * 86_400
+    /// Nobody decides about moves, so they keep their places for less time.
+    private static let moveSeconds: UInt64 = 14 * 86_400
 
     /// - Returns: the user's number; nil if the login is taken.
-    /// - Throws: ``Authenticator/Refusal/tooManyApplications``.
+    /// - Throws: ``Shares/ShareExceeded``.
     func apply(
         _ newcomer: Newcomer, _ application: Application, files: [DocumentFile] = [],
         to sponsor: AccountID?, at now: UInt64
     ) async throws -> Int64? {
-        try await queue.write { db in
-            let waiting = "SELECT count(*) FROM application WHERE declined IS NULL"
-            let stored: String = "SELECT sum(length(bytes)) FROM application_file"
-            guard try Int.fetchOne(db, sql: waiting) ?? 0 < PortalStore.applicationLimit,
-                try Int.fetchOne(db, sql: stored) ?? 0 < PortalStore.paperBytes || files.isEmpty
-            else {
-                throw Authenticator.Refusal.tooManyApplications
-            }
+        let papers: [(file: String, paper: DocumentFile)] = files.map { (Self.newPaperFile(), $0) }
+        let id: Int64? = try await queue.write { db in
+            try checkRoom(for: application, files, db)
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
-            let id = try PortalStore.add(newcomer, db, at: now)
+            let id = try add(newcomer, db, at: now)
             try db.execute(
                 literal: """
                     INSERT INTO application VALUES (\(id), \(application.kind.rawValue),
@@ -115,10 +111,10 @@ extension PortalStore {
                         \(Data(application.seed)), \(application.takeoverKey), \(now), NULL,
                         \(application.request?.text), \(JSONEncoder().encode(application.details)))
                     """)
-            for file in files {
+            for (file, paper) in papers {
                 try db.execute(
-                    sql: "INSERT INTO application_file VALUES (?, ?, ?)",
-                    arguments: [id, file.name, Data(file.bytes)])
+                    sql: "INSERT INTO application_file VALUES (?, ?, x'', ?, ?)",
+                    arguments: [id, paper.name, file, paper.bytes.count])
             }
             guard let sponsor else { return id }
             let notice: Notice = Notice(
@@ -127,6 +123,23 @@ extension PortalStore {
             try PortalStore.add(notice, db)
             return id
         }
+        for (file, paper) in papers where id != nil { try save(paper, as: file) }
+        return id
+    }
+
+    private func checkRoom(for application: Application, _ files: [DocumentFile], _ db: Database)
+        throws
+    {
+        let waiting: Int? = try Int.fetchOne(
+            db, sql: "SELECT count(*) FROM application WHERE declined IS NULL AND (kind = 0) = ?",
+            arguments: [application.isMove])
+        try shares.check(
+            stored: (waiting ?? 0) + 1,
+            of: application.isMove ? .waitingMoves : .waitingApplications)
+        guard !files.isEmpty else { return }
+        let stored: Int? = try Int.fetchOne(db, sql: "SELECT sum(size) FROM application_file")
+        try shares.check(
+            stored: files.reduce(stored ?? 0) { $0 + $1.bytes.count }, of: .applicationFiles)
     }
 
     /// Pending applications, oldest first.
@@ -172,15 +185,17 @@ extension PortalStore {
             "UPDATE person_key SET account = \(account) WHERE public_key = \(key)",
             "UPDATE mailbox SET account = \(account) WHERE public_key = \(key)",
             "DELETE FROM application WHERE person = \(application.id)", notifying: [notice])
+        try await removeUnusedPapers()
     }
 
-    /// Forgets an applicant who was declined, so that the login is free.
-    package func withdraw(_ id: Int64) async throws {
+    /// Forgets an applicant with their login and papers.
+    package func withdraw(_ application: Application) async throws {
         try await write(
             """
-            DELETE FROM person WHERE id = \(id)
-            AND id IN (SELECT person FROM application WHERE declined IS NOT NULL)
-            """)
+            DELETE FROM person WHERE id = \(application.id)
+            AND id IN (SELECT person FROM application)
+            """, "DELETE FROM mailbox WHERE public_key = \(application.publicKey) AND account = 0")
+        try await removeUnusedPapers()
     }
 
     /// Deletes old reports and applications, with the logins and keys of their applicants.
@@ -189,8 +204,10 @@ extension PortalStore {
             """
             DELETE FROM person WHERE id IN (
                 SELECT person FROM application
-                WHERE made < \(now) - \(PortalStore.applicationSeconds))
+                WHERE made < \(now)
+                    - iif(kind = 0, \(Self.moveSeconds), \(Self.applicationSeconds)))
             """, "DELETE FROM report WHERE time < \(now) - \(PortalStore.applicationSeconds)")
+        try await removeUnusedPapers()
     }
 
     package func decline(_ id: Int64, because reason: String) async throws {
@@ -198,6 +215,7 @@ extension PortalStore {
             "UPDATE application SET declined = \(reason) WHERE person = \(id)",
             "DELETE FROM application_file WHERE person = \(id)",
             notifying: notices(.applicationDeclined, forPerson: id))
+        try await removeUnusedPapers()
     }
 
     // MARK: Recovery
@@ -214,7 +232,7 @@ extension PortalStore {
                         WHERE person = person.id AND account != \(newcomer.key.account))
                     """)
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
-            return try PortalStore.add(newcomer, db, at: now)
+            return try add(newcomer, db, at: now)
         }
     }
 

@@ -12,7 +12,7 @@ package struct HostNode: Sendable {
     private static let pause = Duration.milliseconds(200)
 
     package let ledger: any HostLedger
-    private let catchUp: @Sendable () async throws -> Void
+    package let catchUp: @Sendable () async throws -> Void
     /// The roots of all erased profiles; nil if there are still as many as the argument says.
     package let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
     package let devicesWithProfiles: @Sendable (Set<Digest>) async throws -> [Device]

@@ -48,6 +48,11 @@ extension Authenticator {
         return Granted(secret: Authenticator.tokenPrefix + secret.hex, transaction: transaction)
     }
 
+    static func secret(ofToken token: String) -> [UInt8]? {
+        token.hasPrefix(tokenPrefix)
+            ? [UInt8](hex: String(token.dropFirst(tokenPrefix.count))) : nil
+    }
+
     /// Returns nil if the token is unknown or expired, or its key was removed from the ledger.
     package func tokenClient(_ token: String) async throws -> TokenClient? {
         try await tokenClient(token) { try await client.validKey($0)?.roles }
@@ -57,9 +62,7 @@ extension Authenticator {
     package func tokenClient(_ token: String, rolesOfKey: (PublicKey) async throws -> KeyRoles?)
         async throws -> TokenClient?
     {
-        guard token.hasPrefix(Authenticator.tokenPrefix),
-            let secret = [UInt8](hex: String(token.dropFirst(Authenticator.tokenPrefix.count)))
-        else { return nil }
+        guard let secret = Self.secret(ofToken: token) else { return nil }
         let (id, opener) = Authenticator.halves(of: secret)
         guard let found = try await store.token(id, at: context.clock.seconds),
             let seed = Seal.decrypt(found.key.seed, opener, at: Token.place(found.key.publicKey)),

@@ -4,13 +4,14 @@ import Ledger
 package import Primitives
 
 extension PortalStore {
-    private static let holders: SQL = """
+    static let holders: SQL = """
         SELECT public_key, account, 0 AS kind, name, NULL AS ends
             FROM person_key JOIN person ON person.id = person
         UNION ALL SELECT public_key, account, 1, name, ends FROM invitation
         UNION ALL SELECT public_key, account, 2, name, ends FROM token
         UNION ALL SELECT public_key, account, 3, '', NULL FROM standing_order
         UNION ALL SELECT publicKey, accountNumber, 4, name, NULL FROM connection
+        UNION ALL SELECT public_key, account, 4, name, NULL FROM source_key
         """
 
     func holders(of keys: [PublicKey]) async throws -> [PublicKey: KeyHolder] {

@@ -91,6 +91,7 @@ extension PortalURL {
         case .page: .projects
         case .evidence: .papers
         case .request, .message: .sales
+        case .claim: .reports
         case .case, .unspecified, .UNRECOGNIZED: .cases
         }
     }
@@ -100,6 +101,7 @@ extension PortalURL {
         case .page: .project(number)
         case .evidence: .paper(number)
         case .request, .message: .sale(number)
+        case .claim: .reports
         case .case, .unspecified, .UNRECOGNIZED: .caseThread(number)
         }
     }

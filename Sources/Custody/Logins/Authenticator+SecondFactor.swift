@@ -48,6 +48,7 @@ extension Authenticator {
         let sealed = Seal.encrypt(secret, box, at: Authenticator.second(session.login))
         try await store.setSecond(sealed, step: step, of: session.person)
         log("codes turned on", session.login)
+        try await announceChange(of: session.person, box)
         return true
     }
 
@@ -72,6 +73,7 @@ extension Authenticator {
             of: session.person,
             keeping: id)
         log("password changed", session.login)
+        try await announceChange(of: session.person, box)
         return .right
     }
 

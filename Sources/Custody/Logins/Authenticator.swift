@@ -77,7 +77,6 @@ package struct Authenticator: Sendable {
         case loginTaken
         /// By an earlier access to the same account.
         case loginInAccount
-        case tooManyApplications
         case busy
     }
 
@@ -106,6 +105,8 @@ package struct Authenticator: Sendable {
         }
         log("joined", credentials.login)
         try await store.forgetFirstPerson(own.publicKey)
+        // A restored portal must not give the sponsor a new link to this key.
+        if first != nil { try await announceChange(of: person, box) }
         return try await begin(person, box)
     }
 
@@ -120,12 +121,16 @@ package struct Authenticator: Sendable {
         case wrong
         case wait(seconds: UInt64)
         case busy
+        /// The password is right, but was replaced after the backup that the portal came from.
+        case locked
     }
 
     /// - Parameter seen: the cookie of a browser that has logged in before. Its attempts are
     /// counted
     ///   separately, so that a stranger cannot lock the user out.
     package func logIn(_ login: String, _ password: String, seen: String?) async throws -> Login {
+        // Attempts are stored, and no login is longer.
+        guard login.utf8.count <= 64 else { return .wrong }
         let isKnown = seen.flatMap { [UInt8](hex: $0) }.flatMap {
             Seal.decrypt($0, context.keys.portalKey, at: Authenticator.browser(login))
         }
@@ -142,6 +147,11 @@ package struct Authenticator: Sendable {
             log("login failed", person == nil ? "unknown" : login)
             return .wrong
         }
+        guard person.passwordState != .locked else {
+            log("login locked", login)
+            return .locked
+        }
+        if person.isUnannounced { try await announceChange(of: person.id, box) }
         log(person.hasSecond ? "password accepted" : "login", login)
         try await store.forgive(login, of: client)
         let cookie = try await begin(person.id, box, waits: person.hasSecond)
@@ -222,7 +232,8 @@ package struct Authenticator: Sendable {
             hasSecond: session.second != nil,
             needsSecond: try await store.requiresCodes(own.account),
             since: Timestamp(session.since),
-            mayActForClients: accounts[own.account]?.mayActForClients == true)
+            mayActForClients: accounts[own.account]?.mayActForClients == true,
+            mustChangePassword: session.passwordState != .valid)
     }
 
     /// Switches to a client's account, or back to the user's own.

@@ -44,7 +44,8 @@ extension PortalStore {
         try await write(
             """
             UPDATE person SET salt = \(Data(cost.salt)), passes = \(cost.passes),
-                memory = \(cost.memoryBytes), box = \(Data(box)) WHERE id = \(person)
+                memory = \(cost.memoryBytes), box = \(Data(box)), password_state = 0,
+                is_unannounced = 1 WHERE id = \(person)
             """,
             "DELETE FROM session WHERE person = \(person) AND id != \(Data(session))",
             notifying: notices(.passwordChanged, forPerson: person))

@@ -11,6 +11,9 @@ struct Person: Sendable {
     let box: [UInt8]
     /// Whether a code of an app is asked for, too.
     let hasSecond: Bool
+    var passwordState: PasswordState = .valid
+    /// Whether the ledger still lacks the date of the last change of this login.
+    var isUnannounced: Bool = false
 
     static func place(_ login: String) -> Seal.Place { Seal.Place(table: "person", id: login) }
 }
@@ -52,7 +55,9 @@ extension PortalStore {
                 salt: row.bytes("salt"), passes: row.unsigned("passes"), memoryBytes: row["memory"])
             return Person(
                 id: row["id"], cost: cost, box: row.bytes("box"),
-                hasSecond: row["second"] as Data? != nil)
+                hasSecond: row["second"] as Data? != nil,
+                passwordState: PasswordState(rawValue: row["password_state"]) ?? .locked,
+                isUnannounced: row["is_unannounced"])
         }.first
     }
 
@@ -64,7 +69,7 @@ extension PortalStore {
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
             try db.execute(literal: "DELETE FROM invitation WHERE id = \(Data(invitation))")
             guard db.changesCount == 1 else { return nil }
-            return try PortalStore.add(newcomer, db, at: now)
+            return try add(newcomer, db, at: now)
         }
     }
 
@@ -75,7 +80,7 @@ extension PortalStore {
     }
 
     /// - Returns: the user's number.
-    static func add(_ newcomer: Newcomer, _ db: Database, at now: UInt64) throws -> Int64 {
+    func add(_ newcomer: Newcomer, _ db: Database, at now: UInt64) throws -> Int64 {
         let cost = newcomer.cost
         let key = newcomer.key
         try db.execute(

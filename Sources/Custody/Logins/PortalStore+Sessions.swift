@@ -24,6 +24,7 @@ extension PortalStore {
         let since: UInt64
         /// The code of the language of mail to the user.
         let language: String
+        let passwordState: PasswordState
     }
 
     /// Seconds that a session lasts without a request, and at most.
@@ -51,7 +52,7 @@ extension PortalStore {
         let found = try await read(
             """
             SELECT person, login, name, sheet, acting, second, second_step, waits,
-                since, language, session.box AS box, session.seen AS seen
+                since, language, password_state, session.box AS box, session.seen AS seen
             FROM session JOIN person ON person.id = person
             WHERE session.id = \(Data(id)) AND session.seen > \(now) - \(PortalStore.idleSeconds)
                 AND begun > \(now) - \(PortalStore.wholeSeconds)
@@ -64,7 +65,8 @@ extension PortalStore {
                 box: row.bytes("box"), sheet: sheet.map { Array($0) },
                 acting: (row["acting"] as Int64?).map { AccountID(UInt64(bitPattern: $0)) },
                 second: second.map { (Array($0), row.unsigned("second_step")) },
-                waits: row["waits"], since: row.unsigned("since"), language: row["language"])
+                waits: row["waits"], since: row.unsigned("since"), language: row["language"],
+                passwordState: PasswordState(rawValue: row["password_state"]) ?? .locked)
             return (session, row.unsigned("seen"))
         }.first
         // Once a minute is enough: each is a wait for the disk.

@@ -27,6 +27,8 @@ package struct Visitor: Sendable {
     package let since: Timestamp
     /// Whether the delegations to the own account are in force.
     package var mayActForClients: Bool = true
+    /// Whether a restore has left it open if the password was replaced.
+    package var mustChangePassword: Bool = false
     /// Whether the user votes for an account that runs an authority.
     package var isMember: Bool = false
     package var isNetworkStalled: Bool = false

@@ -46,6 +46,13 @@ package struct Notice: Equatable, Sendable {
         self.page = page
     }
 
+    /// The same notice for only the holder of a key, whatever its roles are.
+    package func addressed(to key: PublicKey) -> Notice {
+        var notice: Notice = self
+        notice.user = key
+        return notice
+    }
+
     package var path: PortalURL { page ?? kind.rule.path }
 
     /// A client's page opens only after switching to the client, which the list offers.

@@ -18,6 +18,14 @@ extension NoticeKind {
             Phrase("Your account’s recovery sheet was used, and all earlier access has ended")
         case .accountSuspended: Phrase("The initiative has suspended this account")
         case .accountApproved: Phrase("The initiative has approved this account")
+        case .portalRestored:
+            Phrase(
+                "This portal was restored from a backup of {name}. Later changes here are lost",
+                ["name": name])
+        case .loginLocked:
+            Phrase(
+                "The login of {name} is locked, because it was changed after the backup",
+                ["name": name])
         case .passwordChanged: Phrase("Your password was changed")
         case .codesTurnedOn: Phrase("Two-factor login was turned on")
         case .codesTurnedOff: Phrase("Two-factor login was turned off")

@@ -5,6 +5,7 @@ package import Localization
 package enum NoticeKind: String, CaseIterable, Sendable {
     case accessGranted, accessEnded, accountRecovered, accountSuspended, accountApproved
     case passwordChanged, codesTurnedOn, codesTurnedOff, webhookAdded
+    case portalRestored, loginLocked
     case certificatesFrozen, certificatesDoubted, certificatesCleared
     case certificatesWithdrawn, registryCancelled
 
@@ -35,6 +36,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
         case single
+        /// Singly, until one sender has caused many within an hour. The rest is added up hourly.
+        case singleUntilMany
         /// The first one immediately. Those that follow are added up, and sent after a pause.
         case summed
         /// Added up until midnight.
@@ -67,13 +70,15 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .recoveryPending, .recoveryChanged: Rule(.security, .admin, .single, .keys)
         case .pageWithdrawn, .deviceSuspended, .deviceReinstated:
             Rule(.security, [.admin, .devices], .single, .projects)
-        case .requestReceived, .saleMessage, .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
+        case .requestReceived, .saleMessage: Rule(.trading, .trading, .singleUntilMany, .sales)
+        case .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
             .paymentDue, .paymentOverdue, .invoiceDue:
             Rule(.trading, .trading, .single, .sales)
         case .papersReceived, .papersApproved, .approvalRevoked:
-            Rule(.administration, [.devices, .attesting], .single, .papers)
-        case .caseMessage: Rule(.administration, .admin, .single, .cases)
+            Rule(.administration, [.devices, .attesting], .singleUntilMany, .papers)
+        case .caseMessage: Rule(.administration, .admin, .singleUntilMany, .cases)
         case .reportReceived: Rule(.administration, .admin, .summed, .cases)
+        case .portalRestored, .loginLocked: Rule(.security, .admin, .single, .help.at("restored"))
         case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
         case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
             Rule(.security, .trading, .summed, .certificates)
@@ -129,7 +134,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
             .deviceSuspended, .pageWithdrawn, .approvalRevoked, .paymentOverdue, .sourceStopped,
             .sourceSilent, .sourceRefused, .sourceDiffers, .certificatesDoubted,
-            .certificatesRecalled, .recallOpened, .replacementsOwed:
+            .certificatesRecalled, .recallOpened, .replacementsOwed, .portalRestored, .loginLocked:
             true
         default: false
         }

@@ -89,6 +89,18 @@ extension PortalStore {
         }.first
     }
 
+    /// The time at which the oldest unsent mail was made, and whether any has failed.
+    package func waitingMail() async throws -> (oldest: UInt64?, hasFailed: Bool) {
+        try await read(
+            """
+            SELECT min(made) AS oldest, total(failures) > 0 AS failed
+            FROM delivery WHERE webhook IS NULL
+            """
+        ) { row -> (oldest: UInt64?, hasFailed: Bool) in
+            (row["oldest"] as UInt64?, row["failed"] as Bool)
+        }.first ?? (nil, false)
+    }
+
     package func remove(_ delivery: Delivery) async throws {
         try await write("DELETE FROM delivery WHERE id = \(delivery.row)")
     }

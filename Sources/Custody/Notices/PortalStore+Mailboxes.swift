@@ -2,13 +2,14 @@ import Foundation
 import GRDB
 import Localization
 package import Primitives
+import Shares
 
 extension PortalStore {
     static let confirmationSeconds: UInt64 = 7 * Timestamp.secondsPerDay
     /// Confirmation mails for one user and day. They can go to strangers.
     static let confirmationLimit: Int = 5
 
-    static func addMailbox(of newcomer: Newcomer, _ db: Database, at now: UInt64) throws {
+    func addMailbox(of newcomer: Newcomer, _ db: Database, at now: UInt64) throws {
         let key: PersonKey = newcomer.key
         try db.execute(
             literal: """
@@ -39,28 +40,38 @@ extension PortalStore {
         async throws
         -> Bool
     {
-        try await queue.write { try Self.requestConfirmation(of: address, for: key, $0, at: now) }
+        try await queue.write { try requestConfirmation(of: address, for: key, $0, at: now) }
     }
 
-    private static func requestConfirmation(
+    private func requestConfirmation(
         of address: String, for key: PublicKey, _ db: Database, at now: UInt64
     ) throws -> Bool {
+        let account: UInt64? = try UInt64.fetchOne(
+            db, SQLRequest<UInt64>(literal: "SELECT account FROM mailbox WHERE public_key = \(key)")
+        )
+        // An applicant has no account yet.
+        let sender: Consumer =
+            account.flatMap { $0 > 0 ? .account(AccountID($0)) : nil }
+            ?? (Consumer.current ?? .unknownVisitor).asVisitor
+        guard (try? shares.spend(of: .confirmationMails, for: sender, at: Timestamp(now))) != nil
+        else { return false }
         let code = Seal.random(16).hex
         let day = Timestamp.secondsPerDay
         let earlier: SQL = "requests * (requested / \(day) = \(now / day))"
         try db.execute(
             literal: """
-                UPDATE mailbox SET pending = \(address), code = \(hash(code)),
+                UPDATE mailbox SET pending = \(address), code = \(Self.hash(code)),
                     requests = \(earlier) + 1, requested = \(now)
-                WHERE public_key = \(key) AND \(earlier) < \(confirmationLimit)
+                WHERE public_key = \(key) AND \(earlier) < \(Self.confirmationLimit)
                 """)
-        guard db.changesCount == 1, let mailbox = try mailboxes("public_key = \(key)", db).first
+        guard db.changesCount == 1,
+            let mailbox = try Self.mailboxes("public_key = \(key)", db).first
         else { return false }
         let mail: Delivery = mailbox.mail(
             to: address, Phrase("Confirm your email address"),
             Phrase("If you asked for notifications from the D-REC portal, open this link:"),
             .emailConfirmation.with("code", code), at: now)
-        try add(mail, db)
+        try Self.add(mail, db)
         return true
     }
 

@@ -37,6 +37,9 @@ package struct NoticeQuery: Sendable {
 extension PortalStore {
     /// The least time between two notices of a summed kind.
     static let noticePauseSeconds: UInt64 = 600
+    /// The notices of one kind from one sender that are sent singly within an hour.
+    private static let singlesPerHour: Int = 10
+    private static let hour: UInt64 = 3_600
     package static let noticeSeconds: UInt64 = 90 * Timestamp.secondsPerDay
 
     /// The accounts that still have a notice of a kind, or whose delegates have.
@@ -73,21 +76,35 @@ extension PortalStore {
         let day: UInt64 = Timestamp.secondsPerDay
         var due: UInt64 = pace == .daily ? (time / day + 1) * day : 0
         var amount: UInt64 = min(notice.amount, UInt64(Int64.max))
-        let previous: SQLRequest<Row> = """
+        var page: PortalURL? = notice.page
+        let request: SQLRequest<Row> = """
             SELECT * FROM notice INDEXED BY notice_by_subject WHERE account = \(notice.account)
                 AND kind = \(notice.kind.rawValue) AND party = \(party) AND client = \(client)
-            ORDER BY id DESC LIMIT 1
+            ORDER BY id DESC LIMIT \(pace == .singleUntilMany ? singlesPerHour : 1)
             """
-        if pace != .single, let last = try previous.fetchOne(db) {
+        let previous: [Row] = pace == .single ? [] : try request.fetchAll(db)
+        if let last = previous.first {
             let lastDue: UInt64 = last.unsigned("due")
-            if last["sent"] as Bool {
-                if pace == .summed { due = lastDue + noticePauseSeconds }
-            } else if pace == .summed || lastDue == due {
+            let isSent: Bool = last["sent"]
+            let isOpenSum: Bool =
+                switch pace {
+                case .daily: !isSent && lastDue == due
+                case .singleUntilMany: !isSent && lastDue > 0
+                case .single, .summed: !isSent
+                }
+            if isOpenSum {
                 due = lastDue
                 amount = amount + last.unsigned("amount")
                 // A new row moves the sum to the top of the list.
                 try db.execute(literal: "DELETE FROM notice WHERE id = \(last["id"] as Int64)")
+            } else if pace == .summed {
+                due = lastDue + noticePauseSeconds
+            } else if previous.count(where: { $0.unsigned("time") + hour > time }) == singlesPerHour
+            {
+                due = time + hour
             }
+            // Such a sum is about several threads, so it leads to their list.
+            if pace == .singleUntilMany, due > 0 { page = nil }
         }
         try db.execute(
             literal: """
@@ -95,10 +112,9 @@ extension PortalStore {
                     \(notice.kind.rawValue), \(party), \(client), \(notice.source), \(time),
                     \(Int64(clamping: amount)), \(try notice.name.map(JSONEncoder().encode)),
                     \(notice.clientName), \(notice.user.map { Data($0.bytes) }),
-                    \(notice.entry?.rawValue), \(notice.page?.text), \(due), 0)
+                    \(notice.entry?.rawValue), \(page?.text), \(due), 0)
                 """)
     }
-
     /// Newest first.
     ///
     /// - Returns: also the value of `before` for the next page, if there is one.

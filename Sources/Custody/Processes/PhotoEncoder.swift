@@ -4,6 +4,7 @@ import Foundation
 import Ledger
 import Localization
 import Primitives
+import Shares
 import Subprocess
 import SystemPackage
 package import Workflows
@@ -18,6 +19,8 @@ package enum PhotoEncoder {
     package static let byteLimit: Int = 20_000_000
 
     private static let oneChild: AsyncLock = AsyncLock()
+    /// Each consumer has one photo in the queue for the child, so all take turns.
+    private static let oneEach: TurnQueue<Consumer?> = TurnQueue(width: 1)
 
     /// The photo as a page stores it. Its name is dropped, as it may be personal too.
     ///
@@ -40,17 +43,20 @@ package enum PhotoEncoder {
                 format.map { Phrase("Its format is {format}. Save it as JPEG.", ["format": $0]) }
                     ?? Phrase("This is not a JPEG photo."))
         }
-        let result = try await oneChild.run {
-            try await Subprocess.run(
-                .path("/proc/self/exe"), arguments: [argument, isSmall ? "720" : "1600"],
-                environment: .inherit.updating(["SWIFT_BACKTRACE": "enable=no"]),
-                input: ChildInput(bytes: photo), output: .bytes(limit: Document.photos.bytes + 1),
-                error: .discarded)
+        let result = try await oneEach.run(Consumer.current) {
+            try await oneChild.run {
+                try await Subprocess.run(
+                    .path("/proc/self/exe"), arguments: [argument, isSmall ? "720" : "1600"],
+                    environment: .inherit.updating(["SWIFT_BACKTRACE": "enable=no"]),
+                    input: ChildInput(bytes: photo),
+                    output: .bytes(limit: Document.photos.bytes + 1),
+                    error: .discarded)
+            }
         }
         switch result.terminationStatus {
         case .exited(0): return result.standardOutput
         case .exited(Int32(DREC_PHOTO_TOO_MANY_PIXELS)):
-            throw ClientFailure.refused(Phrase("A photo may have at most 64 megapixels."))
+            throw ClientFailure.refused(Phrase("A photo may have at most 65 megapixels."))
         case .signaled(SIGTERM), .signaled(SIGINT), .signaled(SIGKILL):
             throw ClientFailure.failed("the photo's encoder was stopped")
         default:

@@ -1,5 +1,6 @@
 import GRDB
 package import Primitives
+import Shares
 
 /// A report from the public. It stays at this portal until it is forwarded, for 90 days at most.
 package struct AbuseReport: Sendable {
@@ -19,12 +20,9 @@ package struct AbuseReport: Sendable {
 }
 
 extension PortalStore {
-    private static let reportLimit: Int = 500
-
-    /// - Returns: false if too many reports are waiting.
-    package func add(_ report: AbuseReport, notifying accounts: Set<AccountID>) async throws -> Bool
-    {
-        guard try await reportCount() < Self.reportLimit else { return false }
+    /// - Throws: ``Shares/ShareExceeded`` if too many reports are waiting.
+    package func add(_ report: AbuseReport, notifying accounts: Set<AccountID>) async throws {
+        try await shares.check(stored: reportCount() + 1, of: .waitingAbuseReports)
         let source: String = Seal.random(8).hex
         try await write(
             """
@@ -36,7 +34,6 @@ extension PortalStore {
                     kind: .reportReceived, account: $0, source: source, time: report.time, amount: 1
                 )
             })
-        return true
     }
 
     package func reportCount() async throws -> Int {

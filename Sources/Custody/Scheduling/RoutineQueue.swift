@@ -15,6 +15,8 @@ struct RoutineQueue<Item: Hashable & Sendable>: Sendable {
 
     var hasWaiting: Bool { !waiting.isEmpty }
     var isIdle: Bool { waiting.isEmpty && running.isEmpty }
+    /// The most failures in a row of any item.
+    var failures: Int { backoffs.values.map(\.failures).max() ?? 0 }
 
     mutating func startRound() { startedThisRound = [] }
 

@@ -4,6 +4,8 @@ import Synchronization
 
 /// A ``RoutineRunner`` of any routine.
 protocol AnyRoutineRunner: Sendable {
+    /// The routine's label, and the most failures in a row of its query or any item.
+    var failures: (label: String, count: Int) { get }
     func serve() async
     func wake()
     /// Wakes the routine, and returns the items that were due once it is idle again.
@@ -51,6 +53,13 @@ final class RoutineRunner<Work: Routine>: AnyRoutineRunner {
         self.environment = environment
         report = RoutineReport(schedule: routine.schedule, logger: environment.logger)
         state = Mutex(State(queue: RoutineQueue(routine.schedule)))
+    }
+
+    var failures: (label: String, count: Int) {
+        (
+            routine.schedule.label,
+            state.withLock { max($0.queue.failures, $0.queryBackoff?.failures ?? 0) }
+        )
     }
 
     /// Returns when it is cancelled.

@@ -52,6 +52,11 @@ package final class Scheduler: Service {
         runners.withLock { $0 = [] }
     }
 
+    /// The labels of the routines that fail again and again. One failure is usual at the start.
+    package var failingRoutines: [String] {
+        runners.withLock { $0 }.map(\.failures).filter { $0.count >= 3 }.map(\.label)
+    }
+
     /// Has routines look for due items before their interval is over.
     package func wake<Work: Routine>(_ type: Work.Type) {
         for runner in runners(of: type) { runner.wake() }

@@ -69,5 +69,8 @@ package enum PortalSchema {
         migrator.registerMigration("19: the screen") { db in
             for table in screenTables { try db.execute(sql: table) }
         }
+        migrator.registerMigration("20: restores, papers in files") { db in
+            for change in restoreChanges { try db.execute(sql: change) }
+        }
     }
 }

@@ -5,22 +5,18 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import Inboxes
+import Localization
 import NIOCore
 import Primitives
 import Recording
-import Synchronization
+import Shares
 
 /// The parts of InfluxDB's and Prospect's interfaces that senders of data need.
 final class InboxRoutes: Sendable {
-    /// Requests in progress.
-    private static let requestLimit: Int = 256
-    private static let requestLimitPerInbox: Int = 64
-
     private let context: PortalContext
     private let writer: InboxWriter
     /// Large bodies are parsed one at a time, so that they occupy only one core.
     private let parsing: AsyncLock = AsyncLock()
-    private let admitted: Mutex<[Int64]> = Mutex([])
 
     init(_ context: PortalContext) {
         self.context = context
@@ -37,6 +33,12 @@ final class InboxRoutes: Sendable {
                     return try await self.admit(request, to: kind, handle).response
                 } catch let refusal as InboxResponse {
                     return refusal.response
+                } catch let exceeded as ShareExceeded {
+                    // Telegraf drops its data after any 4xx, even 429.
+                    return InboxResponse(.serviceUnavailable, exceeded.description).response
+                        .telling(exceeded)
+                } catch let error where FullDisk.isCause(of: error) {
+                    return InboxResponse(.serviceUnavailable, FullDisk.phrase.description).response
                 }
             }
         }
@@ -61,26 +63,13 @@ final class InboxRoutes: Sendable {
         _ http: Request, to kind: Inbox.Kind, _ handle: (InboxRequest) async throws -> InboxResponse
     ) async throws -> InboxResponse {
         let query: FormValues = FormValues(encoded: http.uri.query ?? "")
-        let secret: String =
-            query.filled("p") ?? Self.secret(in: http.headers[.authorization] ?? "")
-        guard let connection = try await context.store.inbox(withSecret: secret),
+        guard let connection = try await context.store.inbox(withSecret: Self.secret(of: http)),
             connection.inboxKind == kind, connection.state == .active,
             !connection.sealedSeed.isEmpty
         else { throw InboxResponse(.unauthorized, "authorization failed") }
-        try admitted.withLock { ids in
-            guard ids.count < Self.requestLimit,
-                ids.count(where: { $0 == connection.id }) < Self.requestLimitPerInbox
-            else {
-                // Telegraf drops its data after any 4xx, even 429.
-                throw InboxResponse(.serviceUnavailable, "too many requests at once")
-            }
-            ids.append(connection.id)
-        }
-        defer {
-            admitted.withLock { ids in
-                _ = ids.firstIndex(of: connection.id).map { ids.remove(at: $0) }
-            }
-        }
+        let lease: ShareBook.Lease = try context.shares.hold(
+            of: .inboxRequests, for: .account(connection.account))
+        defer { lease.release() }
         let request: InboxRequest = InboxRequest(
             http: http, query: query, storage: InboxStorage(connection, writer, context),
             parsing: parsing)
@@ -92,6 +81,12 @@ final class InboxRoutes: Sendable {
             try await request.storage.noteContact(problem: refusal.problem)
             return refusal
         }
+    }
+
+    /// The secret or token in a request's query or header; empty if it has none.
+    static func secret(of request: Request) -> String {
+        FormValues(encoded: request.uri.query ?? "").filled("p")
+            ?? secret(in: request.headers[.authorization] ?? "")
     }
 
     /// Clients of InfluxDB 2 send `Token user:password` to version 1.8.

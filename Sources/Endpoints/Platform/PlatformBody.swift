@@ -2,6 +2,7 @@ import Custody
 import FormData
 import Foundation
 import Hummingbird
+import Primitives
 import Recording
 
 /// The body of a request: JSON, a form, or a multipart form with files.

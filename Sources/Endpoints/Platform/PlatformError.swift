@@ -7,6 +7,7 @@ import Intake
 import Localization
 import NIOCore
 import Recording
+import Shares
 import Workflows
 
 /// An error in the platform's format.
@@ -40,7 +41,7 @@ struct PlatformError: Error {
                 refusal: failure.reason.number)
         case is NIOTooManyBytesError: self.init(.contentTooLarge, "The body is too large.")
         case MultipartReader.Problem.malformed: self.init(.badRequest, "The form is incomplete.")
-        case let full as UploadQuota.Exceeded: self.init(.tooManyRequests, full.description)
+        case let full as ShareExceeded: self.init(.tooManyRequests, full.description)
         case _ where FullDisk.isCause(of: error):
             self.init(.serviceUnavailable, FullDisk.phrase.description)
         default: return nil

@@ -7,6 +7,7 @@ import Intake
 import Ledger
 import Primitives
 import Recording
+import Shares
 import Wire
 
 extension PlatformRequest {
@@ -16,8 +17,10 @@ extension PlatformRequest {
 
     func submitReadings() async throws -> Response {
         let device: NamedDevice = try await device(changedWith: .metering)
-        let outcomes: [PlatformReading.Outcome] = try await service.batcher.record(
-            readings(of: device), of: device.owner, with: caller.key)
+        let sent: [PlatformReading] = try await readings(of: device)
+        let outcomes: [PlatformReading.Outcome] = try await Turn.waiting {
+            try await service.batcher.record(sent, of: device.owner, with: caller.key)
+        }
         var held: Set<LogIndex> = []
         var refused: [(index: Int, problem: ImportProblem)] = []
         for (index, outcome) in outcomes.enumerated() {

@@ -8,6 +8,7 @@ import Ledger
 import Recording
 import Routines
 import ServiceLifecycle
+import Shares
 import Wire
 
 /// Serves the D-REC platform's API under `/api`, so that its integrators' scripts keep working.
@@ -42,7 +43,7 @@ package struct PlatformService: Service {
                         return try await respond(to: request)
                     } catch {
                         guard let known = PlatformError(error) else { throw error }
-                        return try known.response()
+                        return try known.response().telling(error as? ShareExceeded)
                     }
                 }
             }

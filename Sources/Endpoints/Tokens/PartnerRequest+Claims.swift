@@ -14,6 +14,7 @@ import Workflows
 extension PartnerRequest {
     func perform(_ step: ClaimOperation) async throws -> ResultResponse {
         let account: AccountID = try await account(requiringAnyOf: .trading)
+        try await claims.recoverClaims(of: account, key: caller.key)
         return try await withForm(Array(step.fields.keys)) { sent in
             let form: ClaimForm
             do { form = try ClaimForm(step, sent, of: account, claims) } catch let invalid
@@ -37,7 +38,9 @@ extension PartnerRequest {
     }
 
     func listClaims() async throws -> ResultResponse {
-        let all = try await claims.all(of: account(requiringAnyOf: .trading))
+        let account: AccountID = try await account(requiringAnyOf: .trading)
+        try await claims.recoverClaims(of: account, key: caller.key)
+        let all = try claims.all(of: account)
         return ResultResponse(json: ["items": .array(all.map { .object($0.summary($1)) })])
     }
 

@@ -9,6 +9,7 @@ import Ledger
 import NIOCore
 import Primitives
 import Recording
+import Shares
 import Wire
 
 extension PartnerRequest {
@@ -43,7 +44,7 @@ extension PartnerRequest {
             guard job.state == .waiting, ContinuousClock.now < deadline else {
                 return try JobResponse(job, files: jobs.files)
             }
-            try await Task.sleep(for: .milliseconds(20))
+            try await Turn.waiting { try await Task.sleep(for: .milliseconds(20)) }
         }
     }
 

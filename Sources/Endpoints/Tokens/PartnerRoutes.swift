@@ -11,6 +11,7 @@ import Localization
 import Primitives
 import Recording
 import Routines
+import Shares
 import Workflows
 
 /// The routes for API tokens. The target `API` describes them in `OpenAPI+Tokens.swift`.
@@ -137,8 +138,8 @@ struct PartnerRoutes: Sendable {
             return PartnerProblem(error.httpStatus, "\(error.phrase)").response
         } catch let form as FileForm.Rejected {
             return PartnerProblem(.contentTooLarge, "\(form.phrase)").response
-        } catch let full as UploadQuota.Exceeded {
-            return PartnerProblem(.tooManyRequests, full.description).response
+        } catch let full as ShareExceeded {
+            return PartnerProblem(.tooManyRequests, full.description).response.telling(full)
         } catch let error where FullDisk.isCause(of: error) {
             return PartnerProblem(.serviceUnavailable, FullDisk.phrase.description).response
         }

@@ -4,6 +4,7 @@ import Foundation
 import HTTPTypes
 import Ledger
 import Localization
+import Primitives
 import Wire
 import Workflows
 

@@ -31,7 +31,7 @@ struct Admission: VisitorPage {
     func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
         guard let application = try await open(id) else { return answered }
         let admits: Bool = (values.filled("choice") ?? values["answer"]) == "accept"
-        let reason: String = String(values["reason"].prefix(500))
+        let reason: String = values["reason"].limited(to: 500)
         guard admits || !reason.isEmpty else {
             let problem: String = Phrase("Give a reason: the applicant will see it.").localized
             return try await refused(

@@ -102,7 +102,7 @@ package struct ClientsPage: VisitorPage {
             return try await page(values, problems: problems)
         }
         let roles = ClientMandate(rawValue: values["lent"])?.roles ?? []
-        let name = String(values["person"].prefix(100))
+        let name = values["person"].limited(to: 100)
         do {
             let notice = try await once(values) {
                 let (account, code) = try await pages.authenticator.register(

@@ -66,13 +66,10 @@ struct ClientsView {
             HTML(user: applicant.person), HTML(applicant.kind.phrase),
             HTML(Language.current.country(applicant.country)), .date(applicant.applied),
         ]
-        var actions: HTML = .linkButton(.application(applicant.id), tr("Decide"))
-        // Without papers there is nothing to read first.
-        if applicant.papers.isEmpty {
-            let answer: HTML =
-                .hidden("application", "\(applicant.id)") + .hidden("answer", "accept")
-            actions = .row(actions + HTML.form(.clients, tr("Admit"), isPrimary: false, answer))
-        }
+        let answer: HTML = .hidden("application", "\(applicant.id)") + .hidden("answer", "accept")
+        let actions: HTML = .row(
+            .linkButton(.application(applicant.id), tr("Decide"))
+                + HTML.form(.clients, tr("Admit"), isPrimary: false, answer))
         return .task(
             .people, .waiting, HTML(user: applicant.company), facts.joined(by: " · "),
             action: actions)

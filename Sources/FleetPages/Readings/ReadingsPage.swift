@@ -37,7 +37,7 @@ struct ReadingsPage: VisitorPage {
         var choices = ReadChoices()
         choices.servesClients = visitor.uploadsForClients ? true : nil
         let id = try await jobs.add(
-            path, named: "\(reading.device.prefix(100)), \(values["from"])", .reads,
+            path, named: "\(reading.device.limited(to: 100)), \(values["from"])", .reads,
             for: visitor.account, visitor.key.publicKey, choices)
         return .redirect(.job(id))
     }

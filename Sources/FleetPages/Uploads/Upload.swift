@@ -67,7 +67,7 @@ struct Upload: VisitorPage {
         choices.device = values.filled("device")
         choices.servesClients = visitor.uploadsForClients && kind != .comparison ? true : nil
         let id = try await jobs.add(
-            file.path, named: String(file.name.prefix(200)), kind, for: visitor.account,
+            file.path, named: file.name.limited(to: 200), kind, for: visitor.account,
             visitor.key.publicKey, choices, evidence: evidence)
         return .redirect(
             .job(id).with([(OwnerFilter.name, values.filled(OwnerFilter.name))]))

@@ -36,7 +36,7 @@ package struct ColumnOutline: Codable, Equatable, Sendable {
             // Most files start at night, when every number is zero.
             let example = cells.first { !$0.allSatisfy("0.,".contains) } ?? cells.first ?? ""
             var column = Column(
-                name: String(name.prefix(200)), example: String(example.prefix(40)),
+                name: name.limited(to: 200), example: example.limited(to: 40),
                 role: own?.role(of: index))
             column.isFixed = column.role != nil
             return column

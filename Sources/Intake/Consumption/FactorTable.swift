@@ -67,7 +67,7 @@ package struct FactorTable: Sendable {
 
     /// Nil for a blank cell. A long citation ends in an ellipsis, and does not fail its table.
     private static func source(_ text: String) -> String? {
-        var source = String(text.prefix(ConsumptionFile.nameLimit + 1))
+        var source = text.limited(to: ConsumptionFile.nameLimit + 1)
         while source.utf8.count > ConsumptionFile.nameLimit { source = source.dropLast(2) + "…" }
         return try? ConsumptionFile.name(source)
     }

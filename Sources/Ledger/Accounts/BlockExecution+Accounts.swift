@@ -54,6 +54,11 @@ extension BlockExecution {
     }
 
     mutating func changeKeys(_ action: ProtoChangeKeys, of id: AccountID) throws {
+        // An empty change only dates a new password of the signing key, for a restored portal.
+        if hasRules9, action == ProtoChangeKeys() {
+            try authorise(.all, for: id, evenIfSuspended: true)
+            return
+        }
         var account = try authoriseOwnAdmin(of: id)
         guard (1...LedgerLimits.keysPerAccount).contains(action.add.count + action.remove.count)
         else { throw Refusal(.countInvalid, "add") }

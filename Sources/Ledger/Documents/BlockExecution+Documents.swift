@@ -5,7 +5,9 @@ import Wire
 /// Commitments to documents whose contents stay off the chain (L39).
 extension BlockExecution {
     mutating func commitDocument(_ action: ProtoCommitDocument, by id: AccountID) throws {
-        guard !action.kind.roles.isEmpty else { throw Refusal(.documentInvalid, "kind") }
+        guard !action.kind.roles.isEmpty, action.kind != .claim || hasRules9 else {
+            throw Refusal(.documentInvalid, "kind")
+        }
         try checkCommitment(action.commitment, "commitment")
         let number: LogIndex = action.document == 0 ? nextIndex : LogIndex(action.document - 1)
         let value: ProtoDocumentValue =
@@ -33,11 +35,12 @@ extension BlockExecution {
         _ number: LogIndex, _ action: ProtoCommitDocument, by id: AccountID
     ) throws -> ProtoDocumentValue {
         // A suspended account must be able to appeal.
-        try authorise(action.kind.roles, for: id, evenIfSuspended: action.kind == .case)
+        let account: ProtoAccountValue = try authorise(
+            action.kind.roles, for: id, evenIfSuspended: action.kind == .case)
         if action.document > 0 {
             let old: ProtoDocumentValue = try requireDocument(number, "document")
             guard old.author == id.rawValue else { throw Refusal(.documentUnknown, "document") }
-            guard old.kind == .page || old.kind == .evidence else {
+            guard [.page, .evidence, .claim].contains(old.kind) else {
                 throw Refusal(.documentFixed, "document")
             }
             guard old.kind == action.kind, old.thread == action.thread else {
@@ -46,6 +49,14 @@ extension BlockExecution {
         }
         try checkReaders(of: action, author: id)
         try checkThread(of: action, author: id)
+        if hasRules9, account.status == .suspended, action.thread == 0, id != .initiative,
+            !action.readers.contains(
+                where: [AccountID.initiative.rawValue, account.sponsor].contains)
+        {
+            throw Refusal(
+                .documentInvalid, "readers",
+                "A suspended account opens cases only with its sponsor or the initiative.")
+        }
         var value: ProtoDocumentValue = ProtoDocumentValue()
         value.author = id.rawValue
         value.kind = action.kind
@@ -62,6 +73,11 @@ extension BlockExecution {
     ) throws -> ProtoDocumentValue {
         var value: ProtoDocumentValue = try requireDocument(number, "document")
         if value.author == id.rawValue {
+            try authorise(value.kind.roles, for: id, evenIfSuspended: true)
+        } else if hasRules9, value.kind == .case, value.thread == 0, value.readers == [id.rawValue],
+            try state.account(id)?.sponsor == value.author
+        {
+            // An applicant's papers become a case that its sponsor opens.
             try authorise(value.kind.roles, for: id, evenIfSuspended: true)
         } else if value.kind == .page, try mayGovern(id) {
             try requireInitiative(id)
@@ -85,13 +101,13 @@ extension BlockExecution {
         // Nobody but its author may read an inspection's plan.
         let fewest: Int = hasRules9 && action.kind == .case ? 0 : 1
         let allowed: ClosedRange<Int> =
-            action.kind == .page ? 0...0 : fewest...LedgerLimits.documentReaders
+            [.page, .claim].contains(action.kind) ? 0...0 : fewest...LedgerLimits.documentReaders
         guard allowed.contains(readers.count), !readers.contains(author.rawValue),
             zip(readers, readers.dropFirst()).allSatisfy({ $0 < $1 })
         else {
             throw Refusal(
                 .documentInvalid, "readers",
-                "A page has no readers. Other documents name \(fewest) to "
+                "Pages and claims have no readers. Other documents name \(fewest) to "
                     + "\(LedgerLimits.documentReaders) other accounts, ascending.")
         }
         for reader in readers { _ = try requireAccount(AccountID(reader), "readers") }
@@ -110,7 +126,8 @@ extension BlockExecution {
         }
         try require(first.thread == 0, "A reply names the thread's first document.")
         try require(
-            first.kind != .page && first.kind == (action.kind == .message ? .request : action.kind),
+            ![.page, .claim].contains(first.kind)
+                && first.kind == (action.kind == .message ? .request : action.kind),
             "The thread takes no document of this kind.")
         try require(
             ([author] + action.readers.map { AccountID($0) }).allSatisfy(first.parties.contains),

@@ -13,7 +13,7 @@ extension ProtoDocumentKind {
         switch self {
         case .page: .devices
         case .evidence: [.devices, .attesting]
-        case .request, .message: .trading
+        case .request, .message, .claim: .trading
         case .case: .admin
         case .unspecified, .UNRECOGNIZED: []
         }

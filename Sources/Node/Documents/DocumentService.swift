@@ -1,5 +1,5 @@
 import Catalogue
-import Gateway
+package import Gateway
 import Ledger
 import Logging
 import Primitives
@@ -9,11 +9,13 @@ import ServiceLifecycle
 /// Serves members' requests for documents, copies their pages, and keeps the market current.
 package struct DocumentService: Service, CustomStringConvertible {
     private static let concurrentResponses: Int = 16
+    private static let concurrentDownloads: Int = 4
     private static let pause: Duration = .seconds(1)
     private static let sweepPause: Duration = .seconds(6 * 3_600)
 
     let vault: DocumentVault
     let market: Marketplace
+    let keeper: CopyKeeper
     let logger: Logger
 
     package var description: String { "documents" }
@@ -32,7 +34,55 @@ package struct DocumentService: Service, CustomStringConvertible {
                 group.addTask { await respond() }
                 group.addTask { await repeating(every: Self.pause) { try await market.refresh() } }
                 group.addTask { await repeating(every: Self.pause) { try await copyPages() } }
+                group.addTask { await copyFiles() }
+                group.addTask {
+                    await repeating(every: Self.pause) { try await keeper.makeCopies() }
+                }
+                group.addTask {
+                    await repeating(every: Self.pause) { try await keeper.checkCopies() }
+                }
                 group.addTask { await repeating(every: Self.sweepPause) { try await sweep() } }
+            }
+        }
+    }
+
+    /// Damaged documents, and those that only this node has.
+    package func troubles() async throws -> [NodeTrouble] {
+        var troubles: [NodeTrouble] = []
+        let damaged: [UInt64] = vault.notes.damagedDocuments
+        if let first = damaged.first {
+            troubles.append(
+                NodeTrouble(
+                    .file,
+                    "documents.sqlite has \(damaged.count.counted("damaged document")), "
+                        + "such as \(first)",
+                    advice:
+                        "Check the disk. The node replaces one when a reader opens it "
+                        + "and another member has a copy."
+                ))
+        }
+        let overdue: Int = try await keeper.overdueCount()
+        if overdue > 0 {
+            troubles.append(
+                NodeTrouble(
+                    .documents,
+                    "no other member has a copy of \(overdue.counted("private document"))",
+                    advice: "Other members must be connected, up to date and have room for them."))
+        }
+        return troubles
+    }
+
+    /// Fetches the files of documents that readers have opened.
+    private func copyFiles() async {
+        await withTaskGroup(of: Void.self) { group in
+            var started: Int = 0
+            for await download in vault.notes.downloads {
+                started += 1
+                if started > Self.concurrentDownloads { await group.next() }
+                // After a failure, the next reader who opens the document queues it again.
+                group.addTask {
+                    try? await vault.obtainFiles(of: download.record, download.authorization)
+                }
             }
         }
     }

@@ -26,7 +26,7 @@ extension DocumentVault {
                 (
                     try access.lastBlock()?.header.logSize ?? 0,
                     try batch.map {
-                        try access.documents(of: $0.key.author, with: $0.key.commitment)
+                        try access.documents(of: $0.original.author, with: $0.original.commitment)
                     }
                 )
             }
@@ -43,6 +43,7 @@ extension DocumentVault {
                 }
             }
             try await store.update(committed: committed, erasing: erased)
+            notes.forget(erased)
         }
     }
 }

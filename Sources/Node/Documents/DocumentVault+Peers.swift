@@ -24,23 +24,29 @@ extension DocumentVault {
     func obtain(
         _ record: DocumentRecord, _ authorization: String, from peers: [PublicKey]
     ) async throws -> Document {
-        // A key with one role could otherwise commit to another role's document, as a page.
-        let kind: ProtoDocumentKind = record.value.kind
-        if let document = try await stored(record.key) {
-            guard document.kind == kind else { throw DocumentError.unavailable }
+        if let document = try await intactFields(of: record) {
+            // A key with one role could otherwise commit to another role's document, as a page.
+            guard document.kind == record.value.kind else { throw DocumentError.unavailable }
             return document
         }
-        let found: Document? = await mailbox.ask(
+        let part: Part = Part(key: record.key, number: DocumentStore.fieldsPart)
+        guard !notes.isLost(part) else { throw DocumentError.lost }
+        func genuine(_ bytes: [UInt8]) -> Document? {
+            Document(parsing: bytes).flatMap {
+                $0.kind == record.value.kind && matches($0, record) ? $0 : nil
+            }
+        }
+        let copied: Document? = await mailbox.ask(
             peers, fetch(record, authorization), by: gateway.peering
-        ) { chunk in
-            guard let document = Document(parsing: Array(chunk.data)), document.kind == kind,
-                document.commitment(network: gateway.network.hash, author: record.author)
-                    == record.commitment
-            else { return nil }
-            return document
-        }
-        guard let found else { throw DocumentError.unavailable }
+        ) { genuine(Array($0.data)) }
+        let found: Document =
+            if let copied { copied } else {
+                try await recover(part, of: record, authorization, from: peers) { read in
+                    await read(0).flatMap(genuine)
+                }
+            }
         try await keep(found, as: record.key, isUpload: false)
+        if notes.isDamaged(part) { try await repair(part, with: [0: found.bytes]) }
         try await store.update(committed: [record.key: (record.position, record.value.entry)])
         // It may have been withdrawn while it travelled.
         try await reconcile([record.number])
@@ -54,38 +60,66 @@ extension DocumentVault {
     func obtain(
         _ hash: Digest, of record: DocumentRecord, _ authorization: String, from peers: [PublicKey]
     ) async throws -> Int {
-        let (part, size) = try await obtain(record, authorization, from: peers).part(hash)
-        guard try await store.size(part: part, of: record.key) != size else { return part }
+        let (number, size) = try await obtain(record, authorization, from: peers).part(hash)
+        let part: Part = Part(key: record.key, number: number)
+        if try await store.size(part: number, of: record.key) == size, !notes.isDamaged(part) {
+            return number
+        }
+        guard !notes.isLost(part) else { throw DocumentError.lost }
         var request: ProtoFetchDocument = fetch(record, authorization)
         request.file = Data(hash.bytes)
-        let chunks: [Int: [UInt8]]? = await mailbox.ask(peers, request, by: gateway.peering) {
-            await download(request, size: size, startingWith: $0)
+        let copied: [Int: [UInt8]]? = await mailbox.ask(peers, request, by: gateway.peering) {
+            first in
+            await Self.download(hash, size: size) { offset in
+                guard offset > 0 else { return Array(first.data) }
+                var next: ProtoFetchDocument = request
+                next.offset = UInt64(offset)
+                return await mailbox.ask([first.peer], next, by: gateway.peering) { Array($0.data) }
+            }
         }
-        guard let chunks else { throw DocumentError.unavailable }
-        try await gateway.registry {
-            try await store.remove(part: part, of: record.key)
-            try await store.add(chunks, part: part, of: record.key)
-        }
-        return part
+        let chunks: [Int: [UInt8]] =
+            if let copied { copied } else {
+                try await recover(part, of: record, authorization, from: peers) { read in
+                    await Self.download(hash, size: size, read)
+                }
+            }
+        try await repair(part, with: chunks)
+        return number
     }
 
-    /// Nil unless the peer sends the complete file with the right hash.
-    private func download(
-        _ request: ProtoFetchDocument, size: Int, startingWith first: DocumentMailbox.Chunk
-    ) async -> [Int: [UInt8]]? {
-        var request: ProtoFetchDocument = request
-        var (chunks, whole): ([Int: [UInt8]], [UInt8]) = ([:], [])
-        var next: Data? = first.data
-        while let data = next, data.count == min(Document.chunkBytes, size - whole.count) {
-            chunks[whole.count] = Array(data)
-            whole += data
-            if whole.count == size {
-                return Digest.sha256(whole) == Digest(bytes: request.file) ? chunks : nil
+    /// Fetches the files that this node lacks. One that no peer has is left out.
+    func obtainFiles(of record: DocumentRecord, _ authorization: String) async throws {
+        guard try await !store.isComplete(record.key) else { return }
+        for file in try await obtain(record, authorization, from: sources).attachments {
+            do {
+                try await obtain(file.hash, of: record, authorization, from: sources)
+            } catch is DocumentError {
+                continue
             }
-            request.offset = UInt64(whole.count)
-            next = await mailbox.ask([first.peer], request, by: gateway.peering) { $0.data }
         }
-        return nil
+    }
+
+    private func repair(_ part: Part, with chunks: [Int: [UInt8]]) async throws {
+        try await gateway.registry {
+            try await store.replace(part: part.number, of: part.key, by: chunks)
+        }
+        notes.noteIntact(part)
+    }
+
+    /// Nil unless the chunks make the complete file with the right hash.
+    private static func download(_ hash: Digest, size: Int, _ read: (Int) async -> [UInt8]?) async
+        -> [Int: [UInt8]]?
+    {
+        var chunks: [Int: [UInt8]] = [:]
+        var hasher: SHA256Hasher = SHA256Hasher()
+        for offset in stride(from: 0, to: size, by: Document.chunkBytes) {
+            guard let chunk = await read(offset),
+                chunk.count == min(Document.chunkBytes, size - offset)
+            else { return nil }
+            chunks[offset] = chunk
+            hasher.update(Data(chunk))
+        }
+        return hasher.finalize() == hash ? chunks : nil
     }
 
     private func fetch(_ record: DocumentRecord, _ authorization: String) -> ProtoFetchDocument {
@@ -99,10 +133,37 @@ extension DocumentVault {
     /// Responds to a member's request; with an empty chunk if it cannot be served.
     func respond(to request: DocumentMailbox.Request) async {
         var response: ProtoDocumentChunk = ProtoDocumentChunk()
-        response.id = request.fetch.id
-        response.data = Data((try? await chunk(request.fetch, for: request.peer)) ?? [])
+        let receiver: PublicKey
+        switch request {
+        case .fetch(let fetch, let peer):
+            receiver = peer
+            response.id = fetch.id
+            response.data = Data((try? await chunk(fetch, for: peer)) ?? [])
+        case .copy(let copy, let peer):
+            receiver = peer
+            response.id = copy.id
+            response.data = (try? await answer(copy, of: peer))?.canonicalBytes ?? Data()
+        }
         gateway.peering?.send(
-            PeerMessage.documentChunk(response.canonicalBytes).bytes, to: request.peer, lane: .bulk)
+            PeerMessage.documentChunk(response.canonicalBytes).bytes, to: receiver, lane: .bulk)
+    }
+
+    /// The version of a document that a peer asks about.
+    ///
+    /// - Parameter authorization: a reader's request at that peer; nil if none is needed.
+    func record(_ number: UInt64, _ commitment: Data, _ authorization: String?, for peer: PublicKey)
+        async throws -> DocumentRecord
+    {
+        // The peer may have seen the document's block a moment earlier.
+        let status: NodeStatus = gateway.presentStatus
+        if status.logSize <= number {
+            _ = await gateway.head(beyond: status.height, withinMilliseconds: 2_000)
+        }
+        let record: DocumentRecord = try await readable(
+            LogIndex(number), authorization,
+            at: gateway.audience.readers.contains(peer) ? node : peer.words)
+        guard record.value.commitment == commitment else { throw DocumentError.unknown }
+        return record
     }
 
     /// An authority relays between its own observers and the other authorities, and never between
@@ -110,18 +171,10 @@ extension DocumentVault {
     private func chunk(_ fetch: ProtoFetchDocument, for peer: PublicKey) async throws -> [UInt8] {
         let audience: ProfileAudience = gateway.audience
         let isOwnObserver: Bool = audience.readers.contains(peer)
-        var nodes: [Digest] = [isOwnObserver ? node : peer.words]
-        if audience.source == peer {
-            nodes += try gateway.store.authorities().members.compactMap { Digest(bytes: $0.tlsKey) }
-        }
-        // The reader's node may have seen the document's block a moment earlier.
-        let status: NodeStatus = gateway.presentStatus
-        if status.logSize <= fetch.document {
-            _ = await gateway.head(beyond: status.height, withinMilliseconds: 2_000)
-        }
-        let record: DocumentRecord = try await readable(
-            LogIndex(fetch.document), fetch.authorization, at: nodes)
-        guard record.value.commitment == fetch.commitment else { return [] }
+        // An observer's own authority has checked the reader, or makes the second copy.
+        let record: DocumentRecord = try await record(
+            fetch.document, fetch.commitment, audience.source == peer ? nil : fetch.authorization,
+            for: peer)
         let relays: [PublicKey] = sources.filter {
             $0 != peer && (isOwnObserver || audience.readers.contains($0))
         }

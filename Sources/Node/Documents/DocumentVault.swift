@@ -4,17 +4,23 @@ import Gateway
 import Ledger
 import Primitives
 import Registry
+import Shares
 import Store
 import Wire
 
 /// Stores and serves documents. Every read is checked against the chain's present state.
 struct DocumentVault: DocumentGateway {
+    typealias Part = DocumentNotes.Part
+
     /// Re-encoded photos are cached as further parts of their page.
-    private static let cachedParts: (large: Int, small: Int) = (100, 200)
+    private static let cachedParts: (large: Int, small: Int) = (
+        DocumentStore.firstCachedPart, 2 * DocumentStore.firstCachedPart
+    )
 
     let gateway: NodeGateway
     let settings: DocumentSettings
     let mailbox: DocumentMailbox
+    let notes: DocumentNotes
     /// An observer uses its member's key, since the other authorities answer only that one.
     let node: Digest
     /// False for an observer without a member, from which no reader could fetch.
@@ -42,14 +48,12 @@ struct DocumentVault: DocumentGateway {
             try await gateway.registry {
                 try await store.add(
                     document.bytes, as: key,
-                    fileBytes: document.attachments.reduce(0) { $0 + $1.size },
+                    fileBytes: document.distinctAttachments.reduce(0) { $0 + $1.size },
                     isPublic: document.kind == .page, isUpload: isUpload, at: gateway.now)
             }
-        } catch DocumentStore.QuotaExceeded.bytes(let limit) {
-            throw DocumentError.refused(
-                "This node stores \(limit / 1_000_000) MB of such documents for each account.")
-        } catch DocumentStore.QuotaExceeded.uploads(let limit) {
-            throw DocumentError.refused("This node takes \(limit) documents a day from an account.")
+        } catch let exceeded as ShareExceeded {
+            // Released programs expect this problem for the quotas of documents.
+            throw DocumentError.refused(exceeded.description)
         }
     }
 
@@ -66,7 +70,7 @@ struct DocumentVault: DocumentGateway {
             guard try await store.size(part: part, of: key) == size,
                 try await Digest.sha256(store.read(part: part, of: key)) != chunk.file
             else { return }
-            try await store.remove(part: part, of: key)
+            try await store.replace(part: part, of: key, by: [:])
             throw DocumentError.refused("The file does not match its hash.")
         }
     }
@@ -75,13 +79,21 @@ struct DocumentVault: DocumentGateway {
 
     func contents(of number: LogIndex, authorization: String) async throws -> Document {
         let record: DocumentRecord = try await readable(number, authorization)
-        return try await obtain(record, authorization, from: sources)
+        let document: Document = try await obtain(record, authorization, from: sources)
+        if !document.attachments.isEmpty, try await !store.isComplete(record.key) {
+            notes.download(record, authorization)
+        }
+        return document
     }
 
     func file(_ hash: Digest, of number: LogIndex, authorization: String) async throws -> [UInt8] {
         let record: DocumentRecord = try await readable(number, authorization)
-        let part: Int = try await obtain(hash, of: record, authorization, from: sources)
-        return try await store.read(part: part, of: record.key)
+        // The second attempt replaces a damaged file.
+        for _ in 0..<2 {
+            let part: Int = try await obtain(hash, of: record, authorization, from: sources)
+            if let bytes = try await intactFile(hash, part: part, of: record) { return bytes }
+        }
+        throw DocumentError.unavailable
     }
 
     func heldContents(of number: LogIndex) async throws -> Document? {
@@ -117,17 +129,44 @@ struct DocumentVault: DocumentGateway {
         }
     }
 
-    /// - Parameter nodes: the keys of which the request must name one; nil for this node's.
+    func matches(_ document: Document, _ record: DocumentRecord) -> Bool {
+        document.commitment(network: gateway.network.hash, author: record.author)
+            == record.commitment
+    }
+
+    /// Nil if this node lacks the fields, or they are damaged.
+    func intactFields(of record: DocumentRecord) async throws -> Document? {
+        let bytes: [UInt8] = try await gateway.registry {
+            try await store.read(part: DocumentStore.fieldsPart, of: record.key)
+        }
+        if let document = Document(parsing: bytes), matches(document, record) { return document }
+        if !bytes.isEmpty {
+            notes.noteDamaged(Part(key: record.key, number: DocumentStore.fieldsPart), of: record)
+        }
+        return nil
+    }
+
+    /// Nil if a stored file is damaged, or was erased just now.
+    func intactFile(_ hash: Digest, part: Int, of record: DocumentRecord) async throws -> [UInt8]? {
+        let bytes: [UInt8] = try await store.read(part: part, of: record.key)
+        if Digest.sha256(bytes) == hash { return bytes }
+        if !bytes.isEmpty { notes.noteDamaged(Part(key: record.key, number: part), of: record) }
+        return nil
+    }
+
+    /// - Parameters:
+    ///   - authorization: nil for a member that needs none.
+    ///   - requester: the key that the request must name; nil for this node's.
     func readable(
-        _ number: LogIndex, _ authorization: String, at nodes: [Digest]? = nil
+        _ number: LogIndex, _ authorization: String?, at requester: Digest? = nil
     ) async throws -> DocumentRecord {
         guard let record: DocumentRecord = try await gateway.item(number.rawValue) else {
             throw DocumentError.unknown
         }
-        if record.value.kind != .page {
+        if record.value.kind != .page, let authorization {
             try await authorise(
                 authorization, .documentReading, record.key, record.value.kind,
-                for: record.value.parties, at: nodes)
+                for: record.value.parties, at: requester)
         }
         guard !record.value.isErased(at: gateway.now) else { throw DocumentError.erased }
         return record
@@ -135,15 +174,12 @@ struct DocumentVault: DocumentGateway {
 
     private func authorise(
         _ authorization: String, _ purpose: HashTag, _ key: DocumentStore.Key,
-        _ kind: ProtoDocumentKind, for accounts: [AccountID], at nodes: [Digest]? = nil
+        _ kind: ProtoDocumentKind, for accounts: [AccountID], at requester: Digest? = nil
     ) async throws {
-        let signer: PublicKey? = (nodes ?? [node]).compactMap {
-            ProfileRequest(
-                authorization: authorization,
-                root: Document.requestRoot(purpose, key.commitment, node: $0))
-        }.first { $0.isValid(network: gateway.network.hash, at: gateway.now) }?.key
-        guard let signer,
-            try await gateway.read({ try $0.permits(signer, kind, forAnyOf: accounts) })
+        let root: Digest = Document.requestRoot(purpose, key.commitment, node: requester ?? node)
+        guard let request = ProfileRequest(authorization: authorization, root: root),
+            request.isValid(network: gateway.network.hash, at: gateway.now),
+            try await gateway.read({ try $0.permits(request.key, kind, forAnyOf: accounts) })
         else { throw DocumentError.forbidden }
     }
 }
@@ -153,6 +189,12 @@ extension DocumentRecord {
 }
 
 extension Document {
+    /// A file that is attached twice is stored once.
+    var distinctAttachments: [Attachment] {
+        var seen: Set<Digest> = []
+        return attachments.filter { seen.insert($0.hash).inserted }
+    }
+
     /// The number under which a file is stored, and its size.
     func part(_ hash: Digest) throws -> (part: Int, size: Int) {
         guard let index = attachments.firstIndex(where: { $0.hash == hash }) else {

@@ -3,6 +3,7 @@ import Gateway
 import Ledger
 import Primitives
 import Replica
+import Shares
 import Synchronization
 
 /// What the driver takes in, one after the other.
@@ -34,11 +35,15 @@ enum Input: Sendable {
 /// Clients never wait for room: a full inbox is an answer, `busy`, and is counted. What peers send
 /// is bounded by their windows, see ``PeerWindow``.
 final class Inbox: Sendable {
+    /// A client's transaction, and the account whose share it takes.
+    typealias Submission = (transaction: CheckedTransaction, sender: AccountID)
+
     private struct Pending {
         let verdict: PendingDecision
         let submissionHash: Digest
         let signers: [PublicKey]
         let size: Int
+        let lease: ShareBook.Lease
         let since = ContinuousClock.now
     }
 
@@ -58,19 +63,26 @@ final class Inbox: Sendable {
         /// The driver, while it has nothing to do.
         var waiter: UnsafeContinuation<Void, Never>?
 
-        mutating func take(_ checked: CheckedTransaction, _ limits: NodeLimits) -> Acceptance {
+        mutating func take(_ submission: Submission, _ limits: NodeLimits, _ shares: ShareBook)
+            -> Acceptance
+        {
+            let checked = submission.transaction
             let transaction = checked.transaction
             let size = Inbox.size(of: transaction)
             if isClosed { return .closed }
             if pending[transaction.id] != nil { return .known }
-            guard pending.count < limits.transactions, size <= limits.bytes - bytes else {
+            guard pending.count < limits.transactions, size <= limits.bytes - bytes,
+                let lease = try? shares.hold(
+                    Admission.weight(of: transaction), of: .pendingTransactions,
+                    for: .account(submission.sender))
+            else {
                 dropped += 1
                 return .full
             }
             let signers = transaction.signers.map(\.key)
             pending[transaction.id] = Pending(
                 verdict: PendingDecision(), submissionHash: transaction.submissionHash,
-                signers: signers, size: size)
+                signers: signers, size: size, lease: lease)
             for key in signers { self.signers[key, default: 0] += 1 }
             bytes += size
             submitted.append(checked)
@@ -80,6 +92,7 @@ final class Inbox: Sendable {
         mutating func remove(_ id: Digest) -> Pending? {
             guard let gone = pending.removeValue(forKey: id) else { return nil }
             bytes -= gone.size
+            gone.lease.release()
             for key in gone.signers {
                 let left = (signers[key] ?? 1) - 1
                 signers[key] = left > 0 ? left : nil
@@ -93,18 +106,20 @@ final class Inbox: Sendable {
     }
 
     private let limits: NodeLimits
+    private let shares: ShareBook
     private let state: Mutex<State>
     /// Until when clients wait for verdicts.
     let deadlines = Deadlines()
 
-    init(limits: NodeLimits) {
+    init(limits: NodeLimits, shares: ShareBook) {
+        self.shares = shares
         self.limits = limits
         state = Mutex(State(decided: VerdictMemory(limit: limits.verdicts)))
     }
 
     /// Takes clients' transactions in, in their order.
-    func submit(_ transactions: [CheckedTransaction]) -> [Acceptance] {
-        waking { state in transactions.map { state.take($0, limits) } }
+    func submit(_ transactions: [Submission]) -> [Acceptance] {
+        waking { state in transactions.map { state.take($0, limits, shares) } }
     }
 
     /// Changes the state, and wakes the driver where it waits.

@@ -11,16 +11,19 @@ final class KnownSigners: Sendable {
     private static let limit = 10_000
 
     private struct State {
-        var keys: Set<PublicKey> = []
+        var keys: [PublicKey: AccountID] = [:]
         /// How often keys have changed.
         var changes = 0
     }
 
     private let state = Mutex(State())
 
-    /// Whether one of the signers was seen in the state, and no key has changed since.
-    func remembers(_ transaction: Transaction) -> Bool {
-        state.withLock { state in transaction.signers.contains { state.keys.contains($0.key) } }
+    /// A key that is in force, and its account.
+    typealias Signer = (key: PublicKey, account: AccountID)
+
+    /// The account of the first signer that was seen in the state, unless a key has changed since.
+    func sender(of transaction: Transaction) -> AccountID? {
+        state.withLock { state in transaction.signers.compactMap { state.keys[$0.key] }.first }
     }
 
     var changeCount: Int { state.withLock { $0.changes } }
@@ -28,11 +31,11 @@ final class KnownSigners: Sendable {
     /// Remembers a transaction's first signer, which ``require(of:_:)`` has found.
     ///
     /// - Parameter count: ``changeCount`` before that.
-    func remember(_ key: PublicKey, seenAt count: Int) {
+    func remember(_ signer: Signer, seenAt count: Int) {
         state.withLock { state in
             guard state.changes == count else { return }
             if state.keys.count >= KnownSigners.limit { state.keys.removeAll() }
-            state.keys.insert(key)
+            state.keys[signer.key] = signer.account
         }
     }
 
@@ -59,13 +62,13 @@ final class KnownSigners: Sendable {
     @discardableResult
     static func require(
         of transaction: Transaction, _ access: ChainAccess
-    ) throws -> PublicKey? {
+    ) throws -> Signer? {
         var removed: Int?
         for (position, signer) in transaction.signers.enumerated() {
             guard let key = try access.message(ProtoKeyValue.self, for: .key(signer.key)) else {
                 continue
             }
-            if key.removedAt == 0 { return signer.key }
+            if key.removedAt == 0 { return (signer.key, AccountID(key.account)) }
             removed = removed ?? position
         }
         if case .takeOver = transaction.body.action {

@@ -31,6 +31,7 @@ extension NodeGateway {
         }
         status.lostViews = log.lostViews
         status.webhooks = health.webhooks
+        status.watched = health.watched
         status.finality = log.finality.summary
         status.clockOffsetMilliseconds = log.clockOffsetMilliseconds
         status.clockLagMilliseconds = log.clocks.lag(

@@ -3,6 +3,7 @@ package import Gateway
 package import Ledger
 package import Primitives
 import Replica
+import Shares
 import Store
 package import Wire
 
@@ -13,10 +14,13 @@ extension NodeGateway {
     /// Between two looks at whether others have something to do.
     private static let checksAtOnce = 16
 
+    /// A checked transaction, and its place in the request.
+    private typealias Ready = (place: Int, submission: Inbox.Submission)
+
     package func submit(_ transactions: [[UInt8]]) async -> [Result<Digest, any Error>] {
         var results: [Result<Digest, any Error>] = []
         // Handed in together, they are judged and passed on together.
-        var ready: [(place: Int, transaction: CheckedTransaction)] = []
+        var ready: [Ready] = []
         // One question to the authorities is enough, however many have keys that nobody knows.
         var caughtUp: Result<Void, any Error>?
         for (place, bytes) in transactions.enumerated() {
@@ -30,13 +34,20 @@ extension NodeGateway {
                 if inbox.holds(transaction) { continue }
                 // Of those who are known nothing has to be looked up: the driver finds what is
                 // final.
-                if !signers.remembers(transaction) {
+                var sender: AccountID? = signers.sender(of: transaction)
+                if sender == nil {
                     // One of those before it may register its key.
                     handIn(&ready, &results)
-                    if try await isFinalByNow(transaction, bytes, &caughtUp) { continue }
+                    let found: Lookup = try await lookUpByNow(transaction, bytes, &caughtUp)
+                    if found.isFinal { continue }
+                    sender = found.signer?.account
                 }
                 // An id does not cover the signatures, so a known id does not vouch for them.
-                ready.append((place, try CheckedTransaction(checking: transaction)))
+                let submission: Inbox.Submission = (
+                    try CheckedTransaction(checking: transaction), sender ?? Admission.unknownSender
+                )
+                try await admission.charge(transaction, to: submission.sender)
+                ready.append((place, submission))
             } catch {
                 results[place...] = [.failure(error)]
             }
@@ -48,7 +59,7 @@ extension NodeGateway {
     /// Gives checked transactions to the driver; the results of those that it cannot take are
     /// replaced.
     private func handIn(
-        _ ready: inout [(place: Int, transaction: CheckedTransaction)],
+        _ ready: inout [Ready],
         _ results: inout [Result<Digest, any Error>]
     ) {
         guard !ready.isEmpty else { return }
@@ -59,8 +70,8 @@ extension NodeGateway {
             }
             return
         }
-        for (_, transaction) in ready { checked.remember(transaction) }
-        for (item, acceptance) in zip(ready, inbox.submit(ready.map(\.transaction))) {
+        for (_, submission) in ready { checked.remember(submission.transaction) }
+        for (item, acceptance) in zip(ready, inbox.submit(ready.map(\.submission))) {
             switch acceptance {
             case .taken, .known: break
             case .full: results[item.place] = .failure(GatewayError.busy)
@@ -70,13 +81,16 @@ extension NodeGateway {
         }
     }
 
-    /// As ``isFinal(_:_:)``; where nobody has signed whom the state knows, in a state that is known
+    /// Whether a transaction is final, and else who has signed it.
+    private typealias Lookup = (isFinal: Bool, signer: KnownSigners.Signer?)
+
+    /// As ``lookUp(_:_:)``; where nobody has signed whom the state knows, in a state that is known
     /// to be up to date.
-    private func isFinalByNow(
+    private func lookUpByNow(
         _ transaction: Transaction, _ bytes: Data, _ caughtUp: inout Result<Void, any Error>?
-    ) async throws -> Bool {
+    ) async throws -> Lookup {
         do {
-            return try await isFinal(transaction, bytes)
+            return try await lookUp(transaction, bytes)
         } catch let refusal as Refusal where refusal.code == .unknownKey && peering != nil {
             // Registered by a block that another node has, and this one not yet?
             if caughtUp == nil {
@@ -88,24 +102,28 @@ extension NodeGateway {
                 }
             }
             try caughtUp?.get()
-            return try await isFinal(transaction, bytes)
+            return try await lookUp(transaction, bytes)
         }
     }
 
     /// Whether these very bytes are final; the same answer as when they became so.
     ///
     /// - Throws: a refusal where nobody has signed whom the state knows.
-    private func isFinal(_ transaction: Transaction, _ bytes: Data) async throws -> Bool {
+    private func lookUp(_ transaction: Transaction, _ bytes: Data) async throws -> Lookup {
         let vouched = transaction.signers.contains { inbox.hasSigner($0.key) }
         let count = signers.changeCount
-        let found = try await read { access -> (same: Bool, signer: PublicKey?) in
+        let found = try await read { access -> Lookup in
             if let index = try access.index(of: transaction.id) {
                 return (try access.transactionBytes(at: index) == bytes, nil)
             }
-            return (false, vouched ? nil : try KnownSigners.require(of: transaction, access))
+            do {
+                return (false, try KnownSigners.require(of: transaction, access))
+            } catch is Refusal where vouched {
+                return (false, nil)
+            }
         }
         if let signer = found.signer { signers.remember(signer, seenAt: count) }
-        return found.same
+        return found
     }
 
     /// Waits until the state has all that is final by now.
@@ -126,7 +144,10 @@ extension NodeGateway {
     ) async throws -> SettledTransaction? {
         // What waits is not in the store, and what was decided lately is remembered.
         guard let verdict = inbox.verdict(of: id) else { return try await stored(id) }
-        switch await verdict.decision(withinMilliseconds: limit, inbox.deadlines) {
+        let decision = await Turn.waiting {
+            await verdict.decision(withinMilliseconds: limit, inbox.deadlines)
+        }
+        switch decision {
         case .success(let settled): return settled
         case .failure(let error):
             // It may have become final on another way all the same.

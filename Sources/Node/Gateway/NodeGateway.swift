@@ -6,6 +6,7 @@ package import Ledger
 import Peering
 package import Primitives
 import Registry
+import Shares
 import Store
 import Wire
 
@@ -25,6 +26,7 @@ package struct NodeGateway: LedgerGateway {
     let gate: ReadGate
     let shelf: CosignatureShelf
     let audience: ProfileAudience
+    let admission: Admission
     let samples: SampleCache = SampleCache()
     package var documents: (any DocumentGateway)?
     package var market: (any MarketGateway)?
@@ -85,6 +87,7 @@ package struct NodeGateway: LedgerGateway {
         let committed = try await read { access in
             try parsed.filter { try access.isCommitted($0.root) }
         }
+        try await chargeNew(committed)
         let kept =
             committed.isEmpty ? [] : try await registry { try await profiles.store(committed) }
         guard parsed.count == documents.count else {
@@ -95,6 +98,21 @@ package struct NodeGateway: LedgerGateway {
         }
         guard !kept.contains(false) else {
             throw GatewayError.profileRefused("this profile was erased")
+        }
+    }
+
+    /// Anybody can send a profile again, so only new ones count against their owners' shares.
+    private func chargeNew(_ committed: [(json: Data, root: Digest)]) async throws {
+        let known = try await registry { try await profiles.lookUp(committed.map(\.root)) }
+        let new: [(json: Data, root: Digest)] = zip(committed, known)
+            .filter { $1.json == nil && $1.order == nil }.map(\.0)
+        let bytes: [AccountID?: Int] = try await read { access in
+            try new.reduce(into: [:]) {
+                $0[try access.owner(ofProfile: $1.root), default: 0] += $1.json.count
+            }
+        }
+        for case (let owner?, let count) in bytes {
+            try admission.shares.spend(count, of: .profiles, for: .account(owner), at: now)
         }
     }
 

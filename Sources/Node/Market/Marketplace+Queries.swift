@@ -92,6 +92,9 @@ extension Marketplace: MarketGateway {
                 var stock = stocks[query.seller]
             else { return nil }
             try await stock.scan(ranges, in: store)
+            guard !stock.energy.isUnknown(for: number, among: ranges) else {
+                throw GatewayError.beforeHistory("which of the seller's D-RECs are from this page")
+            }
             ranges = ranges.intersecting(stock.energy.drecs(of: number))
         }
         return try await vault.gateway.read { [ranges] access in

@@ -14,6 +14,7 @@ actor Marketplace {
         var due: ContinuousClock.Instant = .now
     }
 
+    private static let pagesPerAuthor: Int = 16
     private static let longestPause: Duration = .seconds(600)
 
     let vault: DocumentVault
@@ -93,11 +94,15 @@ actor Marketplace {
         if missing[record.number]?.record.value == record.value { missing[record.number] = nil }
     }
 
-    /// The pause for each page doubles, but a member that has just connected is asked for all.
+    /// Authors take turns. The pause for each page doubles, but a member that has just connected
+    /// is asked for all.
     func pagesToCopy(from peers: Set<PublicKey>) -> [DocumentRecord] {
-        let hasNewPeer: Bool = !peers.isSubset(of: lastPeers)
+        if !peers.isSubset(of: lastPeers) {
+            missing = missing.mapValues { Missing(record: $0.record) }
+        }
         lastPeers = peers
-        let due: [Missing] = missing.values.filter { hasNewPeer || $0.due <= .now }
+        let due: [Missing] = missing.values.filter { $0.due <= .now }.sorted { $0.due < $1.due }
+            .takingTurns(upTo: Self.pagesPerAuthor, by: \.record.author)
         for page in due {
             missing[page.record.number] = Missing(
                 record: page.record, pause: min(page.pause * 2, Self.longestPause),

@@ -121,6 +121,10 @@ struct SellerStock: Sendable {
             if page.presentation.sellsSpot, account.value.status == .active {
                 listing.available = try access.stock(
                     of: energy.drecs(of: number).intersecting(sellable))
+                let doubted: [DRECRange] = try access.doubtedEarlierDRECs()
+                listing.isStockUnknown =
+                    energy.isUnknown(for: number, among: sellable + doubted)
+                    || !energy.drecs(of: number).intersecting(doubted).isEmpty
             }
             return listing
         }

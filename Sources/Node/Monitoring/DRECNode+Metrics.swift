@@ -10,6 +10,11 @@ extension DRECNode {
         set("drec_ready", status.notReadyBecause == nil)
         set("drec_stalled", operation.stalledBecause != nil)
         set("drec_signs_nothing", operation.agreement?.silentBecause != nil)
+        let troubles: [NodeTrouble] = NodeTrouble.all(status, operation)
+        for kind in NodeTrouble.Kind.allCases {
+            let count: Int = troubles.count { $0.kind == kind }
+            metrics.setGauge("drec_troubles", Double(count), [("kind", kind.rawValue)])
+        }
         metrics.setGauge("drec_pending_transactions", Double(pendingTransactions))
         metrics.setGauge("drec_dropped_transactions", Double(droppedTransactions))
         metrics.setGauge("drec_uptime_seconds", Double(operation.uptimeMilliseconds) / 1_000)

@@ -27,6 +27,7 @@ package final class NodeHealth: Sendable {
         var damage: Unreadiness?
         var isStopping = false
         var webhooks: [OperationStatus.Webhook] = []
+        var watched: [NodeTrouble] = []
         var whenStopping: [@Sendable () -> Void] = []
 
         func unreadiness(
@@ -80,6 +81,12 @@ package final class NodeHealth: Sendable {
     /// Takes note of how webhooks are, which are not the driver's.
     package func note(webhooks: [OperationStatus.Webhook]) {
         state.withLock { $0.webhooks = webhooks }
+    }
+
+    /// The problems that the ``TroubleWatch`` has last found.
+    var watched: [NodeTrouble] {
+        get { state.withLock { $0.watched } }
+        set { state.withLock { $0.watched = newValue } }
     }
 
     func setPending(_ count: Int) { state.withLock { $0.pending = count } }

@@ -27,13 +27,14 @@ final class Reception: Sendable {
     private let shelf: CosignatureShelf
     private let erasures: ErasureMailbox
     private let audience: ProfileAudience
+    private let admission: Admission
     private let logger: Logger
     private let senders = Mutex<[PublicKey: Sender]>([:])
 
     init(
         network: Digest, inbox: Inbox, checked: CheckedTransactions, store: ChainStore,
         questions: ProfileQuestions, shelf: CosignatureShelf,
-        erasures: ErasureMailbox, audience: ProfileAudience, logger: Logger
+        erasures: ErasureMailbox, audience: ProfileAudience, admission: Admission, logger: Logger
     ) {
         self.network = network
         self.inbox = inbox
@@ -43,6 +44,7 @@ final class Reception: Sendable {
         self.shelf = shelf
         self.erasures = erasures
         self.audience = audience
+        self.admission = admission
         self.logger = logger
     }
 
@@ -127,7 +129,7 @@ final class Reception: Sendable {
             return { .profileAsked(root, from: key, $0) }
         case .profileAnswer(let answer): questions.deliver(answer, from: key)
         case .erasureQuestion, .erasures, .erase: take(message, of: key, sender)
-        case .documentRequest, .documentChunk:
+        case .documentRequest, .documentChunk, .documentCopy:
             if isMember(key, sender), !documents.take(message, from: key) {
                 inbox.put(.misbehaved(key, "sent an invalid message about a document"))
             }
@@ -189,9 +191,16 @@ final class Reception: Sendable {
                     continue
                 }
                 let transaction = try Transaction(decoding: bytes, network: network)
-                if await hasKnownSigner(transaction) {
-                    passed.append(try checked.checking(transaction))
+                guard let sender = await sender(of: transaction) else { continue }
+                let valid: CheckedTransaction = try CheckedTransaction(checking: transaction)
+                // The member's own observers have charged it already.
+                if !audience.readers.contains(key),
+                    (try? await admission.charge(transaction, to: sender)) == nil
+                {
+                    continue
                 }
+                checked.remember(valid)
+                passed.append(valid)
             }
         } catch {
             accuse(key, of: error)
@@ -204,13 +213,14 @@ final class Reception: Sendable {
         inbox.put(.misbehaved(key, "forwarded an invalid transaction: \(refusal)"))
     }
 
-    private func hasKnownSigner(_ transaction: Transaction) async -> Bool {
+    /// Nil unless the state knows a signer.
+    private func sender(of transaction: Transaction) async -> AccountID? {
         do {
-            // A takeover key is known too, although no key is returned for it.
-            _ = try await store.read { try KnownSigners.require(of: transaction, $0) }
-            return true
+            // A takeover key is known too, although no signer is returned for it.
+            return try await store.read { try KnownSigners.require(of: transaction, $0) }?.account
+                ?? Admission.unknownSender
         } catch {
-            return false
+            return nil
         }
     }
 }

@@ -30,7 +30,9 @@ extension HTML {
 
     /// A notice for each suspension of the parts' devices, producers or holders.
     static func suspensions(_ parts: [Standing.Part]) -> HTML {
-        let grave: [Standing.Note] = [.deviceSuspended, .producerSuspended, .holderSuspended]
+        let grave: [Standing.Note] = [
+            .deviceSuspended, .producerSuspended, .holderSuspended, .sourceUnknown,
+        ]
         return parts.noted.filter { grave.contains($0.note) }.map {
             notice("<strong>\($0.phrase(kilowattHours: $1)).</strong>", .bad)
         }.joined(by: .empty)

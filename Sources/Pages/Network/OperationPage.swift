@@ -51,8 +51,7 @@ struct OperationPage: Sendable {
         case .notReady: HTML.badge(tr("Not ready"), .bad)
         case .stalled: HTML.badge(tr("Stalled"), .bad)
         case .signsNothing: HTML.badge(tr("Not signing"), .bad)
-        case .signedTwice, .fewAuthorities, .authorityAway, .clock, .disk, .webhook:
-            HTML.badge(tr("Attention"), .waiting)
+        default: HTML.badge(tr("Attention"), .waiting)
         }
     }
 

@@ -145,7 +145,9 @@ struct PresentationPage: Sendable {
             .stat(
                 tr("Generated"), "\(grouped: generated)", unit: "kWh",
                 note: tr("Recorded on the ledger")),
-            .stat(tr("Available now"), "\(grouped: listing.kilowattHours)", unit: "kWh"),
+            listing.isStockUnknown
+                ? .stat(tr("Available now"), tr("Unknown"))
+                : .stat(tr("Available now"), "\(grouped: listing.kilowattHours)", unit: "kWh"),
         ])
     }
 

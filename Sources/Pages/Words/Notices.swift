@@ -161,7 +161,7 @@ enum Notices {
     static var search: Page { Page(title: Phrase("Search"), body: help) }
 
     private static func shortened(_ text: String) -> HTML {
-        HTML(user: text.count > 100 ? String(text.prefix(100)) + "…" : text)
+        HTML(user: text.unicodeScalars.count > 100 ? text.limited(to: 100) + "…" : text)
     }
 
     private static func wholeList(_ path: String) -> HTML {

@@ -14,7 +14,7 @@ package struct CredentialFields {
         let login = values["login"].lowercased()
         let password = values.exact("password")
         credentials = Credentials(
-            login: login, name: String(values["name"].prefix(100)), password: password)
+            login: login, name: values["name"].limited(to: 100), password: password)
         if values["name"].isEmpty { problems["name"] = Phrase("Enter your name.").localized }
         let isName = login.utf8.allSatisfy { byte in
             (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte)
@@ -63,13 +63,6 @@ package struct CredentialFields {
                         administrator to end that access under People first, or choose another \
                         name.
                         """
-                    )
-                )
-            case .tooManyApplications:
-                (
-                    "login",
-                    Phrase(
-                        "Too many applications are waiting for a decision. Try again in a few days."
                     )
                 )
             case .busy: ("password", Phrase("The portal is busy. Try again."))

@@ -44,6 +44,7 @@ extension EntrySentence {
     }
 
     private func describe(_ change: V1.ChangeKeys) -> Phrase {
+        if change.add.isEmpty, change.remove.isEmpty { return Phrase("Changed their login") }
         // Upload keys come and go with their holders.
         let grants = change.add.filter { holders[$0.publicKey]?.isUploadKey != true }
         let added = titles(grants.map(\.publicKey))

@@ -12,11 +12,15 @@ package final class KeptAnswers: Sendable {
         let page: PortalPage
         let key: PublicKey
         let account: AccountID
+        /// The user's own account, whose room it takes.
+        let owner: AccountID
+        let number: Int
         let until: UInt64
     }
 
     private static let seconds: UInt64 = 600
-    private static let limit = 500
+    /// For each account. Its oldest pages make room.
+    private static let limit = 50
     /// The parameter that names one.
     static let name = "answer"
 
@@ -34,10 +38,13 @@ package final class KeptAnswers: Sendable {
         let id = Seal.random(16).hex
         let now = clock.seconds
         kept.withLock { kept in
-            if kept.count >= KeptAnswers.limit { kept = kept.filter { $0.value.until > now } }
-            if kept.count >= KeptAnswers.limit { kept = [:] }
+            kept = kept.filter { $0.value.until > now }
+            let own: [(key: String, value: Kept)] = kept.filter { $0.value.owner == visitor.own }
+                .sorted { $0.value.number > $1.value.number }
+            for old in own.dropFirst(KeptAnswers.limit - 1) { kept[old.key] = nil }
             kept[id] = Kept(
                 page: page, key: visitor.key.publicKey, account: visitor.account,
+                owner: visitor.own, number: (own.first?.value.number ?? 0) + 1,
                 until: now + KeptAnswers.seconds)
         }
         return id

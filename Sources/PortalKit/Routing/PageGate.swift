@@ -7,6 +7,7 @@ import Ledger
 package import Localization
 import Markup
 import Primitives
+import Shares
 
 /// The pages for visitors who are not users yet.
 package protocol EntrancePages: Sendable {
@@ -35,7 +36,7 @@ package struct PageGate: Sendable {
 
     private var authenticator: Authenticator { pages.authenticator }
     private var address: String { pages.settings.address }
-    private var isSecure: Bool { address.hasPrefix("https:") }
+    private var isSecure: Bool { pages.settings.isSecure }
 
     /// Responds in the user's language. A refusal or failure becomes a page that explains it.
     func answer(
@@ -69,11 +70,18 @@ package struct PageGate: Sendable {
             let cookie = cookie(of: request)
             let isAlwaysOpen = Self.alwaysOpen.contains(request.page)
             if let cookie { visitor = try await self.visitor(cookie) }
+            if request.method == .post {
+                try pages.context.shares.spend(
+                    of: .forms,
+                    for: visitor.map { .account($0.own) } ?? Consumer.current ?? .unknownVisitor,
+                    at: pages.context.clock.now)
+            }
             if visitor == nil, let cookie, !isAlwaysOpen,
                 let application = try await authenticator.application(cookie)
             {
                 answer = try await entrance.status(of: application, cookie, at: request.page)
-            } else if let visitor, visitor.needsSecond, !visitor.hasSecond,
+            } else if let visitor,
+                visitor.needsSecond && !visitor.hasSecond || visitor.mustChangePassword,
                 !isAlwaysOpen, request.page != .settings
             {
                 answer = .redirect(.settings)
@@ -93,7 +101,8 @@ package struct PageGate: Sendable {
                 ?? .redirect(.overview)
         } catch {
             guard let problem = PortalAnswer(error) else { throw error }
-            answer = problem
+            return problem.response(for: visitor, isSecure: isSecure).telling(
+                error as? ShareExceeded)
         }
         return answer.response(for: visitor, isSecure: isSecure)
     }
@@ -122,18 +131,11 @@ package struct PageGate: Sendable {
     }
 
     package func cookie(of request: Request) -> String? {
-        cookie(PortalAnswer.cookieName(isSecure), of: request)
+        request.cookie(named: PortalSettings.sessionCookie(isSecure: isSecure))
     }
 
     /// The cookie of a browser that has logged in before.
     package func seenCookie(of request: Request) -> String? {
-        cookie(PortalAnswer.seenName(isSecure), of: request)
-    }
-
-    private func cookie(_ name: String, of request: Request) -> String? {
-        let name = name + "="
-        return request.headers[values: .cookie].flatMap { $0.split(separator: ";") }
-            .map { $0.drop { $0 == " " } }.first { $0.hasPrefix(name) }
-            .map { String($0.dropFirst(name.count)) }
+        request.cookie(named: PortalAnswer.seenName(isSecure))
     }
 }

@@ -10,6 +10,7 @@ package import Markup
 import NIOCore
 import Primitives
 import Recording
+import Shares
 import Workflows
 
 /// A response of the portal before it is written out.
@@ -49,8 +50,8 @@ extension PortalAnswer {
             self = .problem(Phrase("This cannot be shown"), HTML(error.phrase), error.httpStatus)
         case let form as FileForm.Rejected:
             self = .problem(Phrase("That did not work"), HTML(form.phrase), .contentTooLarge)
-        case let full as UploadQuota.Exceeded:
-            self = .problem(Phrase("Too many uploads"), HTML(full.phrase), .tooManyRequests)
+        case let full as ShareExceeded:
+            self = .problem(Phrase("A limit is reached"), HTML(full.phrase), .tooManyRequests)
         case _ where FullDisk.isCause(of: error):
             self = .problem(Phrase("The disk is full"), HTML(FullDisk.phrase), .serviceUnavailable)
         default: return nil
@@ -76,7 +77,7 @@ extension PortalAnswer {
         func setCookie(_ cookie: String?, _ seen: String?) {
             if let cookie {
                 setCookie(
-                    PortalAnswer.cookieName(isSecure), cookie,
+                    PortalSettings.sessionCookie(isSecure: isSecure), cookie,
                     seconds: cookie.isEmpty ? 0 : PortalStore.wholeSeconds)
             }
             if let seen {
@@ -98,8 +99,5 @@ extension PortalAnswer {
         }
     }
 
-    /// Browsers accept a `__Host-` cookie only over HTTPS, and only for this host.
     static func seenName(_ isSecure: Bool) -> String { isSecure ? "__Host-seen" : "seen" }
-
-    static func cookieName(_ isSecure: Bool) -> String { isSecure ? "__Host-drec" : "drec" }
 }

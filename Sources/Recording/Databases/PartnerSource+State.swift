@@ -39,6 +39,13 @@ extension PortalStore {
             """)
     }
 
+    /// Lets People and Activity name a source's key.
+    package func noteKey(of source: PartnerSource) async throws {
+        guard let key = source.key else { return }
+        try await write(
+            "INSERT OR IGNORE INTO source_key VALUES (\(key), \(source.account), \(source.name))")
+    }
+
     package func forget(source name: String) async throws {
         try await write("DELETE FROM partner_source WHERE name = \(name)")
     }

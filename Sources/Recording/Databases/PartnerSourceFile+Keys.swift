@@ -26,6 +26,7 @@ extension PartnerSourceFile {
             ) { key in
                 var source: PartnerSource = new
                 source.take(key)
+                try await context.store.noteKey(of: source)
                 try await change { $0.append(source) }
             }
             if transaction == nil { state.next = 0 }

@@ -5,6 +5,7 @@ import Intake
 import Localization
 import Logging
 import Primitives
+import Shares
 
 /// Queries partners' databases for readings when they are due.
 package struct PullDatabases: Routine {
@@ -89,7 +90,7 @@ package struct PullDatabases: Routine {
             id = try await jobs.add(
                 path, named: "from \(source.name)", .reads, for: source.account, key.publicKey,
                 source.choices)
-        } catch let full as UploadQuota.Exceeded {
+        } catch let full as ShareExceeded {
             throw ClientFailure.refused(full.description)
         }
         try await jobs.start(id, key, source.choices, replaces: false)

@@ -23,7 +23,7 @@ extension PortalStore {
             for (id, spelled) in names {
                 let hash = Data(DeviceNaming.hash(of: id, owner: account).bytes)
                 try insert.execute(arguments: [
-                    hash, Int64(bitPattern: account.rawValue), String(spelled.prefix(100)),
+                    hash, Int64(bitPattern: account.rawValue), spelled.limited(to: 100),
                 ])
             }
             try db.execute(

@@ -4,6 +4,7 @@ import Foundation
 package import Intake
 import Localization
 package import Primitives
+import Shares
 import Synchronization
 
 /// Runs ``FileTask``s in child processes, a few at a time, and caches previews.
@@ -150,7 +151,7 @@ package final class FileReader: Sendable {
             guard ContinuousClock.now < deadline else {
                 throw ClientFailure.failed(Phrase("The portal is busy with other large files."))
             }
-            try await Task.sleep(for: .milliseconds(20))
+            try await Turn.waiting { try await Task.sleep(for: .milliseconds(20)) }
         }
         defer { _ = state.withLock { $0.reading.remove(account) } }
         return try await body()

@@ -1,13 +1,13 @@
 package import Client
 import Custody
 package import Foundation
-package import Localization
+import Localization
 package import Primitives
 
 /// The names of uploads and of their refused rows in the portal's folder.
 package struct UploadFiles: Sendable {
-    /// The prefixes of files that only a running request needs.
-    private static let temporaryPrefixes = ["upload-", "source-", "template-"]
+    /// The prefixes of files that only a running request needs. Foundation writes the last.
+    package static let temporaryPrefixes = ["upload-", "source-", "template-", ".dat.nosync"]
     private static let jobPrefix = "job-"
     /// The largest file that a user, a token or a partner's database can send.
     package static let byteLimit: Int = 100 * 1_024 * 1_024
@@ -75,25 +75,5 @@ package struct UploadFiles: Sendable {
 
     private var names: [String] {
         (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-    }
-}
-
-/// The limit on an account's uploads that are not recorded yet.
-package enum UploadQuota {
-    static let bytes: Int64 = 1 << 30
-    static let files = 1_000
-
-    /// An upload would pass the limit.
-    package struct Exceeded: Error, CustomStringConvertible {
-        package var description: String { phrase.description }
-
-        package var phrase: Phrase {
-            Phrase(
-                """
-                An account may keep {size} GB in {files} uploads that are not recorded yet. \
-                Record or discard some, or wait until they expire.
-                """,
-                ["size": UploadQuota.bytes >> 30, "files": UploadQuota.files])
-        }
     }
 }

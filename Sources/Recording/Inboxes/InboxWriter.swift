@@ -1,6 +1,7 @@
 package import Custody
 import GRDB
 import Primitives
+import Shares
 import Synchronization
 
 /// Lets the writes of all inboxes share commits, and leaves the database to pages half of the time.
@@ -30,11 +31,13 @@ package final class InboxWriter: Sendable {
         let change: Change = Change(work)
         waiting.withLock { $0.append(change) }
         defer { waiting.withLock { $0.removeAll { $0 === change } } }
-        return try await turn.run {
-            while true {
-                if let result = change.result.withLock({ $0 }) { return try result.get() }
-                try await Task.sleep(until: nextStart.withLock { $0 })
-                try await commit()
+        return try await Turn.waiting {
+            try await turn.run {
+                while true {
+                    if let result = change.result.withLock({ $0 }) { return try result.get() }
+                    try await Task.sleep(until: nextStart.withLock { $0 })
+                    try await commit()
+                }
             }
         }
     }

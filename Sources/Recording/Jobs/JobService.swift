@@ -3,6 +3,7 @@ package import Custody
 import Foundation
 import Intake
 package import Primitives
+import Shares
 import Synchronization
 package import Wire
 
@@ -28,7 +29,7 @@ package final class JobService: Sendable {
 
     /// Moves a received file into a new job, which waits to be started.
     ///
-    /// - Throws: ``UploadQuota/Exceeded``.
+    /// - Throws: ``Shares/ShareExceeded``.
     package func add(
         _ path: String, named name: String, _ kind: Job.Kind, for account: AccountID,
         _ key: PublicKey, _ choices: ReadChoices, evidence: LogIndex? = nil,
@@ -55,6 +56,19 @@ package final class JobService: Sendable {
         let seed = context.keys.seal(least, at: Job.place(id))
         try await context.store.start(id, seed: seed, choices, replaces: replaces)
         scheduler.wake(RecordUploads.self)
+    }
+
+    /// Lists of refused rows have as much room as uploads. Beyond it the oldest expire early.
+    func expireRefusals(of account: AccountID) async throws {
+        var bytes: Int = 0
+        for id in try await context.store.jobsWithRefusals(of: account) {
+            let attributes = try? FileManager.default.attributesOfItem(atPath: files.refusals(id))
+            guard let size = attributes?[.size] as? Int else { continue }
+            if (try? context.shares.check(stored: bytes, of: .uploadFiles)) == nil {
+                files.remove(job: id)
+            }
+            bytes += size
+        }
     }
 
     package func discard(_ id: Int64) async throws {

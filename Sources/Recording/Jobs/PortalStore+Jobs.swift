@@ -6,6 +6,7 @@ package import Intake
 import Ledger
 import Localization
 package import Primitives
+import Shares
 import Wire
 
 extension PortalStore {
@@ -13,7 +14,7 @@ extension PortalStore {
     private static let mappingLimit = 100
 
     /// - Returns: the new job's number.
-    /// - Throws: ``UploadQuota/Exceeded``.
+    /// - Throws: ``Shares/ShareExceeded``.
     func upload(
         _ name: String, _ kind: Job.Kind, size: Int, for account: AccountID, _ key: PublicKey,
         _ choices: ReadChoices, evidence: LogIndex? = nil, channel: ProtoChannel = .csv,
@@ -27,9 +28,8 @@ extension PortalStore {
                         SELECT count(*) AS files, coalesce(sum(size), 0) AS bytes FROM job
                         WHERE account = \(account) AND state != 2
                         """))
-            guard (used?["files"] as Int? ?? 0) < UploadQuota.files,
-                (used?["bytes"] as Int64? ?? 0) + Int64(size) <= UploadQuota.bytes
-            else { throw UploadQuota.Exceeded() }
+            try shares.check(stored: (used?["files"] as Int? ?? 0) + 1, of: .uploads)
+            try shares.check(stored: (used?["bytes"] as Int? ?? 0) + size, of: .uploadFiles)
             try db.execute(
                 literal: """
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
@@ -115,6 +115,16 @@ extension PortalStore {
         try await !read("SELECT 1 FROM job WHERE id = \(id) AND (state != 2 OR ended >= \(end))") {
             _ in true
         }.isEmpty
+    }
+
+    /// An account's recorded jobs that have refused rows, the newest first.
+    func jobsWithRefusals(of account: AccountID) async throws -> [Int64] {
+        try await read(
+            """
+            SELECT id FROM job WHERE account = \(account) AND state = 2 AND refused > 0
+            ORDER BY id DESC
+            """
+        ) { $0["id"] }
     }
 
     func forget(job id: Int64) async throws {

@@ -111,5 +111,6 @@ package final class RecordUploads: Routine {
         }
         try await store.end(job.id, state, problem: problem, notice: notice, at: now.rawValue)
         if state == .done { try? FileManager.default.removeItem(atPath: jobs.files.file(job.id)) }
+        if refused > 0 { try await jobs.expireRefusals(of: job.account) }
     }
 }

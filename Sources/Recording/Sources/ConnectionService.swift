@@ -4,6 +4,7 @@ package import Custody
 import Foundation
 import GRDB
 import Ledger
+package import Localization
 import Logging
 import Primitives
 
@@ -73,6 +74,19 @@ package struct ConnectionService: Sendable {
             // Also from keys that were removed before, such as by End access.
             let all: [PublicKey] = connection.keys.compactMap { PublicKey(hex: $0) }
             try await context.handOverHeldReads(from: Set(all), to: key)
+        }
+    }
+
+    /// Stops every inbox until an administrator replaces its secret.
+    package func stopInboxes(because reason: Phrase) async throws {
+        try await store.queue.write { db in
+            for var connection in try Connection.fetchAll(
+                db, sql: "SELECT * FROM connection WHERE inbox IS NOT NULL")
+            {
+                connection.state = .stopped
+                connection.problem = reason
+                try connection.save(db)
+            }
         }
     }
 

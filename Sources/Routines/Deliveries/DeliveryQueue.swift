@@ -92,7 +92,7 @@ struct DeliveryQueue: Routine {
     }
 
     private func fail(_ delivery: Delivery, _ error: any Error, at now: UInt64) async throws {
-        let failure: String = String("\(error)".prefix(200))
+        let failure: String = "\(error)".limited(to: 200)
         let isFinal: Bool = error is Rejection || now >= delivery.made + Self.retrySeconds
         if delivery.recipient.isMail {
             context.logger.warning(

@@ -1,6 +1,7 @@
 import Client
 import Custody
 import Foundation
+import Primitives
 import Subprocess
 import SystemPackage
 

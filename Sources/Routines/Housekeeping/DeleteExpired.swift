@@ -1,4 +1,5 @@
 import Custody
+import Foundation
 import Primitives
 import Recording
 
@@ -17,6 +18,10 @@ package struct DeleteExpired: Chore {
         try await store.forgetJobs(before: end)
         for id in jobs.files.jobs() where try await !store.keepsFiles(ofJob: id, doneSince: end) {
             jobs.files.remove(job: id)
+        }
+        // A power cut can bring back the file of an upload that is recorded.
+        for id in jobs.files.jobs() where try await store.job(id)?.state == .done {
+            unlink(jobs.files.file(id))
         }
         try await store.forgetOldApplications(at: now)
         try await store.forgetOldNotices(at: now)

@@ -19,6 +19,7 @@ actor FollowErasures: Chore {
     }
 
     func run(at now: Timestamp) async throws {
+        try await jobs.context.store.removeTraces()
         guard let all = try await node.erasedProfiles(handledCount) else { return }
         let store: PortalStore = jobs.context.store
         let known: Set<Digest>? = try await store.knownErasures()

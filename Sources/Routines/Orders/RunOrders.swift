@@ -1,6 +1,7 @@
 import Client
 import Custody
 import Localization
+import Logging
 import Primitives
 import Synchronization
 import Wire
@@ -91,6 +92,8 @@ final class RunOrders: Routine {
             }
             try await settle(.done, summary, next: next)
         } catch ClientFailure.refused(let reason) {
+            context.logger.warning(
+                "order refused", metadata: ["account": "\(order.account)", "reason": "\(reason)"])
             try await settle(.refused, reason.phrase, next: next)
         } catch let failure as ClientFailure {
             // The order stays due, and so keeps its month.

@@ -5,6 +5,7 @@ import Foundation
 import Intake
 import Localization
 package import Primitives
+import Shares
 import Synchronization
 import Workflows
 
@@ -90,15 +91,11 @@ package final class ClaimService: Routine {
         queue.withLock { $0.append(task) }
         scheduler.wake(ClaimService.self)
         let deadline: ContinuousClock.Instant = .now + Self.answerTime
-        while .now < deadline, busy.withLock({ $0[claim.account] == claim.id }) {
-            try await Task.sleep(for: .milliseconds(20))
+        try await Turn.waiting {
+            while .now < deadline, busy.withLock({ $0[claim.account] == claim.id }) {
+                try await Task.sleep(for: .milliseconds(20))
+            }
         }
-    }
-
-    package func delete(_ claim: StoredClaim) throws {
-        try reserve(claim)
-        defer { release(claim) }
-        try claim.delete()
     }
 
     package func due(at now: Timestamp) -> [AccountID] {
@@ -123,11 +120,18 @@ package final class ClaimService: Routine {
                 error as? ImportProblem
                 ?? (error as? ClientFailure).map { ImportProblem($0.reason) }
         }
+        // Also after a failure, since a part may have been redeemed.
+        if let key = task.seed.flatMap({ SigningKey(seed: $0) }),
+            (try? claim.files(ClaimFolder.keptPrefix))?.isEmpty == false,
+            let commitment = await copy(claim, key: key, isFromToken: task.isFromToken)
+        {
+            claim.record.copy = commitment
+        }
         // If this fails, the step shows as interrupted and can be repeated.
         try? claim.save()
     }
 
-    private func reserve(_ claim: StoredClaim) throws {
+    func reserve(_ claim: StoredClaim) throws {
         try busy.withLock { busy in
             guard busy[claim.account] == nil else {
                 throw ClientFailure.refused(
@@ -137,5 +141,5 @@ package final class ClaimService: Routine {
         }
     }
 
-    private func release(_ claim: StoredClaim) { busy.withLock { $0[claim.account] = nil } }
+    func release(_ claim: StoredClaim) { busy.withLock { $0[claim.account] = nil } }
 }

@@ -20,10 +20,12 @@ package struct StoredClaim: Codable, Sendable {
         package var step: ClaimOperation = .plan
         package var isDone: Bool = false
         package var problem: ImportProblem?
+        /// The commitment of its latest copy among the documents, in hexadecimal.
+        package var copy: String?
     }
 
     package static let limit: Int = 100
-    private static let recordName: String = "record.json"
+    static let recordName: String = "record.json"
 
     let account: AccountID
     package let id: String
@@ -71,6 +73,25 @@ package struct StoredClaim: Codable, Sendable {
         try FileManager.default.contentsOfDirectory(atPath: directory).filter {
             $0.hasPrefix(name + prefix)
         }.sorted().map { "\(directory)/\($0)" }
+    }
+
+    /// The files from which another portal can continue the claim, by their own names.
+    func essentialFiles() throws -> [String: [UInt8]] {
+        let names: [String] =
+            [Self.recordName, ReportFiles.claim, "consumption-0"]
+            + (try files(ClaimFolder.keptPrefix)).map { String($0.dropFirst(folder.prefix.count)) }
+        return try names.reduce(into: [:]) { $0[$1] = try folder.bytes($1) }
+    }
+
+    /// The bytes of all files of an account's claims.
+    package static func bytes(of account: AccountID, in directory: String) throws -> Int {
+        try FileManager.default.contentsOfDirectory(atPath: directory)
+            .filter { $0.hasPrefix("claim-\(account)-") }
+            .compactMap {
+                try? FileManager.default.attributesOfItem(atPath: "\(directory)/\($0)")[.size]
+                    as? Int
+            }
+            .reduce(0, +)
     }
 
     /// The record goes last, so that an interrupted deletion can be repeated.

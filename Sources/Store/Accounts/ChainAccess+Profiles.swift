@@ -43,7 +43,7 @@ extension ChainAccess {
         return roles.isEmpty ? nil : (AccountID(value.account), roles)
     }
 
-    private func owner(ofProfile root: Digest) throws -> AccountID? {
+    package func owner(ofProfile root: Digest) throws -> AccountID? {
         try Int64.fetchOne(
             db.cachedStatement(sql: "SELECT account FROM profile_root WHERE root = ?"),
             arguments: [Data(root.bytes)]

@@ -36,13 +36,16 @@ extension ChainAccess {
             guard case .device(let device) = OversightSubject(sql: subject) else {
                 return [.verdict(.doubted, run), .note(.producerSuspended, run)]
             }
+            let unknown: [DRECRange] = try earlierDRECs(in: run)
+            let notes: [Standing.Fact] =
+                unknown.map { .note(.sourceUnknown, $0) }
+                + [run].subtracting(unknown).map { .note(.deviceSuspended, $0) }
             guard let decided = try recalls.decided(of: run, from: device) else {
-                return [.verdict(.doubted, run), .note(.deviceSuspended, run)]
+                return [.verdict(.doubted, run)] + notes
             }
             let recalled: [DRECRange] = try lots(meeting: decided).filter(recalls.isRecalled)
                 .map(\.range)
-            return [.note(.deviceSuspended, run)]
-                + [run].subtracting([decided]).map { .verdict(.doubted, $0) }
+            return notes + [run].subtracting([decided]).map { .verdict(.doubted, $0) }
                 + [decided].subtracting(recalled).map { .note(.madeGood, $0) }
         }
     }
@@ -173,6 +176,7 @@ extension ChainAccess {
 
     private func drecs(of device: DeviceID) throws -> [DRECRange] {
         try places(of: [device]).flatMap { try drecs(in: $0, from: [device.rawValue]) }
+            + earlierDRECs(possiblyOf: device)
     }
 
     /// The D-RECs of the entries that recorded readings of some devices, ascending. Only these

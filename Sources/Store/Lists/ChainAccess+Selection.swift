@@ -240,6 +240,16 @@ extension ChainAccess {
                 others += try runs(facet, value, in: range)
             }
         }
+        func isOther(_ device: DeviceID) throws -> Bool {
+            guard let details = try lastRevision(of: device)?.value.details else { return true }
+            let hasKind: Bool = kinds.isEmpty || kinds.contains(details.kind.rawValue)
+            return !hasKind || !(offTakers.isEmpty || offTakers.contains(details.offTaker.rawValue))
+        }
+        if !kinds.isEmpty || !offTakers.isEmpty {
+            for part in try earlierDRECs(in: range, possiblyOf: isOther) {
+                others.append(part.first.rawValue...part.last.rawValue)
+            }
+        }
         var parts: [DRECRange] = []
         var first = range.first.rawValue
         for other in others.sorted(by: { $0.lowerBound < $1.lowerBound }) {

@@ -55,7 +55,11 @@ extension ChainAccess {
 
     package func withoutSuspendedDevices(_ ranges: [DRECRange]) throws -> [DRECRange] {
         let devices: [UInt64] = try suspendedDevices()
-        return ranges.subtracting(try ranges.flatMap { try drecs(in: $0, from: devices) })
+        guard !devices.isEmpty else { return ranges }
+        return try ranges.flatMap { range in
+            try [range].subtracting(drecs(in: range, from: devices))
+                .subtracting(earlierDRECs(in: range) { devices.contains($0.rawValue) })
+        }
     }
 
     /// The parts of ascending ranges that have no energy of some devices.
@@ -64,7 +68,8 @@ extension ChainAccess {
         try ranges.flatMap { range in
             let found: [UInt64] = try devices(behind: range).filter(unwanted.contains).map(
                 \.rawValue)
-            return [range].subtracting(try drecs(in: range, from: found))
+            return try [range].subtracting(drecs(in: range, from: found))
+                .subtracting(earlierDRECs(in: range, possiblyOf: unwanted.contains))
         }
     }
 

@@ -16,12 +16,16 @@ package struct PageEnergy: Sendable {
     /// Watt-hours on the axes, ascending.
     private var runs: [LogIndex: [SeriesID: [Range<UInt64>]]] = [:]
 
+    /// Energy from before a snapshot that may be from a page's devices, or from others.
+    private var unknown: [LogIndex: [SeriesID: Range<UInt64>]] = [:]
+
     package init(pages: [UInt64: LogIndex] = [:]) { self.pages = pages }
 
     /// Reads further placements.
     ///
     /// - Returns: whether the axis has been read to its end.
     package mutating func advance(_ series: SeriesID, in access: ChainAccess) throws -> Bool {
+        if scanned[series] == nil { try addEarlierEnergy(of: series, in: access) }
         let rows: RowCursor = try Row.fetchCursor(
             access.db,
             sql: """
@@ -42,6 +46,25 @@ package struct PageEnergy: Sendable {
         }
         scanned[series] = end
         return count < Self.rowsPerRead
+    }
+
+    /// A snapshot has no placements. Its energy is a page's if all possible sources are.
+    private mutating func addEarlierEnergy(of series: SeriesID, in access: ChainAccess) throws {
+        guard let earlier = try access.earlierEnergy(of: series) else { return }
+        scanned[series] = earlier.energy.upperBound
+        let owners: Set<LogIndex?> = Set(earlier.devices.map { pages[$0] })
+        for case let page? in owners {
+            if owners.count == 1 {
+                runs[page, default: [:]][series] = [earlier.energy]
+            } else {
+                unknown[page, default: [:]][series] = earlier.energy
+            }
+        }
+    }
+
+    /// Whether this node cannot tell if some of the D-RECs are a page's.
+    package func isUnknown(for page: LogIndex, among ranges: [DRECRange]) -> Bool {
+        ranges.contains { unknown[page]?[$0.series]?.overlaps($0.energy) == true }
     }
 
     private static func append(_ energy: Range<UInt64>, to runs: inout [Range<UInt64>]) {

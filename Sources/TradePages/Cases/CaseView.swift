@@ -33,7 +33,10 @@ struct CaseView {
             .send, at: path, form, fixed: [.thread: thread.number.urlText])
         return .card(
             tr("Messages"),
-            ThreadView(thread: thread, names: names, author: visitor.account, path: path).html
+            ThreadView(
+                thread: thread, names: names, author: visitor.account, path: path,
+                sponsor: accounts[visitor.account]?.sponsor
+            ).html
                 + reply.folded(
                     tr("Write a message"), tr("Send"), reply.required(.note), reply.files()))
     }

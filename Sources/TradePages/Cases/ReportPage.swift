@@ -7,16 +7,13 @@ import Localization
 import Markup
 import PortalKit
 import Primitives
-import Synchronization
+import Shares
 
 /// The form for abuse reports, which needs no login.
 final class ReportPage: Sendable {
-    private static let perHour: Int = 5
     private static let lengths: [String: Int] = ["about": 200, "text": 5_000, "contact": 200]
 
     private let pages: PageContext
-    /// The last hour's reports. Addresses stay in memory, so that no file identifies a reporter.
-    private let recent: Mutex<[(address: String, time: UInt64)]> = Mutex([])
 
     init(pages: PageContext) { self.pages = pages }
 
@@ -36,7 +33,7 @@ final class ReportPage: Sendable {
                 body: .narrow(.form(.abuseReport, tr("Send the report"), form.html(fields)))))
     }
 
-    func receive(_ values: FormValues, _ request: Request) async throws -> PortalAnswer {
+    func receive(_ values: FormValues) async throws -> PortalAnswer {
         var form: FormState = FormState(values: values)
         if try await ReportSubject(values["about"])?.owner(pages.context.client) == nil {
             form.problems["about"] = Phrase("This was not found on the ledger.").localized
@@ -52,31 +49,13 @@ final class ReportPage: Sendable {
         let members: Set<AccountID> = try await pages.node.ledger.members().union([
             .initiative
         ])
-        // The port sets this header, and overwrites a client's own.
-        let address: String = HTTPField.Name("Drec-Client").flatMap { request.headers[$0] } ?? ""
-        guard admits(address),
-            try await pages.context.store.add(
-                report, notifying: pages.settings.sponsor.map { [$0] } ?? members)
-        else {
-            return .problem(
-                Phrase("Too many reports"), tr("Try again in an hour."), .tooManyRequests)
-        }
+        try pages.context.spend(.abuseReports)
+        try await pages.context.store.add(
+            report, notifying: pages.settings.sponsor.map { [$0] } ?? members)
         return .page(
             PortalPage(
                 Phrase("Report a problem"),
                 body: .narrow(.done(tr("Thank you. The operator of this portal will look at it."))))
         )
-    }
-
-    private func admits(_ address: String) -> Bool {
-        let now: UInt64 = pages.context.clock.seconds
-        return recent.withLock { recent in
-            recent.removeAll { $0.time + 3_600 <= now }
-            guard recent.count < 1_000,
-                recent.count(where: { $0.address == address }) < Self.perHour
-            else { return false }
-            recent.append((address, now))
-            return true
-        }
     }
 }

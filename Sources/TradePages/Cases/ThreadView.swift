@@ -16,6 +16,8 @@ struct ThreadView {
     /// The viewer, who may withdraw its own documents; nil for an enclosed thread.
     var author: AccountID?
     var path: PortalURL = .cases
+    /// The viewer's sponsor, if the viewer may erase the cases that it has opened.
+    var sponsor: AccountID?
 
     var html: HTML { "<ol class=\"thread\">\(thread.documents.map(item))</ol>\n" }
 
@@ -83,7 +85,11 @@ struct ThreadView {
     private func withdrawal(_ document: OpenedDocument) -> HTML {
         let header: V1.DocumentHeader = document.header
         let isLost: Bool = header.kind == .message && document.status == .unavailable
-        guard header.author == author, !header.withdrawn, isLost || !header.kind.isBusinessRecord
+        let isApplication: Bool =
+            header.kind == .case && header.number == thread.number && header.author == sponsor
+            && header.readers == [author]
+        guard header.author == author || isApplication, !header.withdrawn,
+            isLost || !header.kind.isBusinessRecord
         else { return .empty }
         return .button(
             isLost ? tr("It is lost: withdraw it") : tr("Erase"), path,

@@ -17,8 +17,9 @@ struct ClaimsPage: VisitorPage {
     let visit: Visit
     let service: ClaimService
 
-    func list(_ form: FormState) throws -> PortalAnswer {
+    func list(_ form: FormState) async throws -> PortalAnswer {
         try require(.trading)
+        try await service.recoverClaims(of: visitor.account, key: visitor.key)
         return .page(
             ClaimsView(
                 claims: try service.all(of: visitor.account), name: visitor.accountName,
@@ -55,11 +56,13 @@ struct ClaimsPage: VisitorPage {
             if let question = try confirmation(sent.values) { return question }
             guard let step = ClaimOperation(rawValue: sent.values["do"]) else {
                 if sent.values["do"] == "delete" {
-                    try service.delete(
-                        service.find(sent.values["claim"], of: visitor.account).claim)
+                    try await service.delete(
+                        service.find(sent.values["claim"], of: visitor.account).claim,
+                        key: visitor.key)
                 }
                 return .redirect(.reports)
             }
+            try await service.recoverClaims(of: visitor.account, key: visitor.key)
             let form: ClaimForm = try ClaimForm(step, sent, of: visitor.account, service)
             try await service.start(
                 form.claim, key: visitor.key, isFromToken: false, store: form.store)
@@ -68,7 +71,7 @@ struct ClaimsPage: VisitorPage {
             guard sent.values["claim"].isEmpty, let problem = claim.record.problem,
                 problem.answers.isEmpty, try claim.files(ReportFiles.claim).isEmpty
             else { return .redirect(claim.path) }
-            try service.delete(claim)
+            try await service.delete(claim, key: visitor.key)
             state.problems[""] =
                 Phrase(sentences: [problem.phrase, Phrase("Choose your files again.")]).localized
         } catch let invalid as ClaimForm.Invalid {
@@ -77,7 +80,7 @@ struct ClaimsPage: VisitorPage {
             state.problems[""] = reason.localized
         }
         state.notice = state.alert("")
-        guard let id = sent.values.filled("claim") else { return try list(state) }
+        guard let id = sent.values.filled("claim") else { return try await list(state) }
         return try await page(id, state)
     }
 

@@ -92,7 +92,7 @@ package struct ClaimFolder: Codable, Sendable {
         }
     }
 
-    private static let keptPrefix: String = "signed-"
+    package static let keptPrefix: String = "signed-"
 
     private static func keptName(_ id: String) -> String { "\(keptPrefix)\(id).json" }
 }

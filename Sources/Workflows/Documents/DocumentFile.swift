@@ -14,7 +14,7 @@ package struct DocumentFile: Sendable {
     /// Keeps the end of a long name, which has the extension.
     package init(name: String, bytes: [UInt8], slot: FileSlot? = nil) {
         let base: Substring = name.split { $0 == "/" || $0 == "\\" }.last ?? "file"
-        self.name = String(base.suffix(Self.nameLength))
+        self.name = String(String.UnicodeScalarView(base.unicodeScalars.suffix(Self.nameLength)))
         self.bytes = bytes
         self.slot = slot
     }

@@ -26,7 +26,11 @@ extension OpenedDocument {
     package var files: [Document.Attachment] { contents?.attachments ?? [] }
 
     /// The reason why the contents are missing.
-    package var problem: Phrase? { status.problem }
+    package var problem: Phrase? {
+        isLost
+            ? Phrase("Lost: no member has a copy. Ask its author to send it again.")
+            : status.problem
+    }
 
     package var json: CanonicalJSON {
         [
@@ -35,6 +39,7 @@ extension OpenedDocument {
             "readers": .array(header.readers.map { .string("\($0)") }),
             "time": .string("\(header.time)"), "commitment": .string(header.commitment.hex),
             "withdrawn": .boolean(header.withdrawn), "status": .string(status.rawValue),
+            "lost": .boolean(isLost),
             "fields": .object(fields.mapValues { .string($0) }),
             "files": .array(
                 files.map {
@@ -63,7 +68,34 @@ extension OpenedDocument.Status {
 package struct UnreadableDocument: Error {
     package let status: OpenedDocument.Status
 
-    package init(_ status: OpenedDocument.Status) { self.status = status }
+    /// Whether no member has a copy, so that trying again is of no use.
+    package let isLost: Bool
+    package let phrase: Phrase
 
-    package var phrase: Phrase { Phrase(sentences: [status.problem].compactMap(\.self)) }
+    package init(_ status: OpenedDocument.Status) {
+        self.status = status
+        isLost = false
+        phrase = Phrase(sentences: [status.problem].compactMap(\.self))
+    }
+
+    package init(_ document: OpenedDocument) {
+        status = document.status
+        isLost = document.isLost
+        phrase = Phrase(sentences: [document.problem].compactMap(\.self))
+    }
+}
+
+extension V1.Thread {
+    /// The first and the last document, and for a party to a sale its requests and the seller's
+    /// messages.
+    func essentials(for account: AccountID) -> [V1.DocumentHeader] {
+        guard let first = documents.first else { return [] }
+        let seller: AccountID? = sales.first?.seller ?? first.readers.first
+        let isParty: Bool = first.kind == .request && [first.author, seller].contains(account)
+        let needed: [LogIndex?] = [
+            first.number, documents.last?.number, documents.last { $0.kind == .request }?.number,
+            sales.first?.request,
+        ]
+        return documents.filter { needed.contains($0.number) || isParty && $0.author == seller }
+    }
 }

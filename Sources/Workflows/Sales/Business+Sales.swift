@@ -32,7 +32,7 @@ extension Business {
         guard deal[keyPath: party] == account else {
             throw ClientFailure.refused(Phrase("This step is the other party’s."))
         }
-        guard deal.request.status == .found else { throw UnreadableDocument(deal.request.status) }
+        guard deal.request.status == .found else { throw UnreadableDocument(deal.request) }
         return deal
     }
 

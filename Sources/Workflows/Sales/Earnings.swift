@@ -2,6 +2,7 @@ package import Catalogue
 import Client
 import Ledger
 package import Primitives
+import Wire
 
 /// A seller's entries, and their sums before tax by month, project and currency.
 package struct Earnings: Sendable {
@@ -160,8 +161,12 @@ extension CanonicalJSON {
 
 extension Business {
     package func earnings() async throws -> Earnings {
-        var earnings: Earnings = Earnings(
-            try await deals().filter { $0.seller == account }, at: now)
+        // Only the seller's messages make entries, so strangers' requests are not even opened.
+        let written: [V1.DocumentHeader] = try await client.all(
+            .documents(author: account, kind: .message))
+        let sales: [Deal] = try await outlines(Set(written.map(\.thread)).sorted())
+            .compactMap { Deal($0, at: now) }.filter { $0.seller == account }
+        var earnings: Earnings = Earnings(sales, at: now)
         for entry in try await client.all(.transactions(account: account, action: .buy)) {
             for sale in entry.events.all(V1.Sold.self) where sale.seller == account {
                 earnings.add(sale, in: entry)

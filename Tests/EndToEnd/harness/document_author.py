@@ -77,19 +77,18 @@ class DocumentAuthor:
 
     def send(self, kind, documents, readers, thread=None):
         """Commits the documents that the node takes, and returns their numbers with their fields."""
+        taken = {commitment: fields for fields in documents if (commitment := self.upload(kind, fields))}
+        results = self.commit(kind, taken, readers, thread) if taken else []
+        assert all(result["status"] == 200 for result in results), results
+        return [(result["body"]["entry"], fields) for result, fields in zip(results, taken.values())]
+
+    def commit(self, kind, commitments, readers, thread=None):
+        """The result of each commitment, whether its contents were uploaded or not."""
         nonce = int(json.loads(self.client.ask("GET", f"/v1/keys/{self.public_key.hex()}")[2])["highestNonce"])
-        taken, batch = [], b""
-        for fields in documents:
-            if commitment := self.upload(kind, fields):
-                taken.append(fields)
-                batch += field(1, self.transaction(kind, commitment, readers, thread, nonce + len(taken)))
-        if not taken:
-            return []
-        text = self.client.ask("POST", "/v1/submissions", body=batch, headers={
-            "Content-Type": "application/protobuf", "Prefer": "wait=30, return=minimal"})[2]
-        results = json.loads(text)["results"]
-        assert all(result["status"] == 200 for result in results), text
-        return [(result["body"]["entry"], fields) for result, fields in zip(results, taken)]
+        batch = b"".join(field(1, self.transaction(kind, commitment, readers, thread, number))
+                         for number, commitment in enumerate(commitments, nonce + 1))
+        return json.loads(self.client.ask("POST", "/v1/submissions", body=batch, headers={
+            "Content-Type": "application/protobuf", "Prefer": "wait=30, return=minimal"})[2])["results"]
 
     def transaction(self, kind, commitment, readers, thread, nonce):
         numbers = b"".join(varint(number) for number in sorted(int(reader[1:]) for reader in readers))

@@ -120,6 +120,15 @@ class Client:
         page = self.ask("POST", "/my/people", {"do": "program", "program": name, "lent": roles, "days": "365"})[2]
         return re.search(r"drec_[0-9a-f]{64}", page).group()
 
+    def form(self, place, files=(), headers=None, **values):
+        """Sends a form with files, which are pairs of a name and bytes."""
+        parts = [(f'name="{name}"', str(value).encode()) for name, value in values.items()]
+        parts += [(f'name="files"; filename="{name}"', content) for name, content in files]
+        body = b"".join(f"--b0undary\r\nContent-Disposition: form-data; {head}\r\n\r\n".encode() + content + b"\r\n"
+                        for head, content in parts)
+        return self.ask("POST", place, body=body + b"--b0undary--\r\n",
+                        headers={"Content-Type": "multipart/form-data; boundary=b0undary", **(headers or {})})
+
     def upload(self, text, place="/my/upload", **values):
         parts = [f'--b\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{value}\r\n'
                  for name, value in values.items()]

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import os
 import pathlib
 import sqlite3
 import tempfile
@@ -9,6 +10,7 @@ import tempfile
 import pytest
 
 from harness.cluster_case import NetworkTestCase
+from harness.document_author import DocumentAuthor
 from harness.processes import poll
 from harness.running_network import REFUSED
 from harness.sales import jpeg, noise, pdf
@@ -150,17 +152,53 @@ class DocumentTests(NetworkTestCase):
                 self.refused(node, *show, *signer, says="not authorised")
         self.assertEqual(self.holders([b"Hafenstrasse 17"]), {self.south, self.north})
 
-    def test_only_unread_documents_are_unavailable_while_their_holder_is_down(self):
-        contents = pdf(), pdf()
-        read, unread = (self.send(self.east, content) for content in contents)
-        self.download(self.north, read)
+    def rows(self, node, condition):
+        with contextlib.closing(sqlite3.connect(f"{node.directory}/documents.sqlite", timeout=60)) as store:
+            return store.execute(f"SELECT count(*) FROM document WHERE {condition}").fetchone()[0]
+
+    def await_copy(self, node, document):
+        poll("it has a second copy", lambda: self.rows(node, f"number = {document} AND holders NOTNULL"))
+
+    def test_a_holder_that_lost_its_documents_gets_its_half_again(self):
+        content = pdf(300_000)
+        case = self.send(self.east, content)
+        self.await_copy(self.east, case)
+        half = f"number = {case} AND original NOTNULL"
+        holders = [node for node in self.authorities if self.rows(node, half)]
+        self.assertEqual(len(holders), 2)
+        for holder in holders:
+            holder.stop()
+            pathlib.Path(holder.directory, "documents.sqlite").unlink()
+            self.network.start(holder)
+            poll("the half is back", lambda holder=holder: self.rows(holder, half))
+            self.await_copy(self.east, case)
+        self.assertEqual(self.holders(samples(content)), {self.east})
         self.east.kill()
-        self.assertEqual(self.download(self.north, read), contents[0])
-        show = ("document", "show", unread, *self.buyer)
-        self.assertIn("unavailable", self.network.drec(*show, node=self.north, code=None).stderr.lower())
-        self.network.start(self.east)
-        poll("it can be read again", lambda: self.network.drec(*show, node=self.north, code=None).returncode == 0)
-        self.assertEqual(self.download(self.north, unread), contents[1])
+        self.assertEqual(self.download(self.observer, case), content)
+
+    def test_a_document_that_nobody_has_is_lost_only_if_every_member_answers(self):
+        author = DocumentAuthor(self.south.member, self.seller[1], self.seller[3])
+        results = author.commit("case", [os.urandom(32), os.urandom(32)], [self.ledger.buyer])
+        first, second = (("document", "show", str(result["body"]["entry"]), *self.buyer) for result in results)
+        for node in self.south, self.observer:
+            self.refused(node, *first, says="Lost: no member has a copy")
+        self.east.kill()
+        for node in self.south, self.observer:
+            self.assertIn("cannot be reached now", self.network.drec(*second, node=node, code=2).stderr)
+
+    def test_files_follow_their_fields_to_the_readers_member(self):
+        content = pdf(300_000)
+        case = self.send(self.east, content)
+        self.json(self.north, "document", "show", case, *self.buyer)
+        self.await_holders(samples(content), self.east, self.north)
+
+    def test_an_observers_documents_outlast_it(self):
+        content = pdf(300_000)
+        case = self.send(self.observer, content)
+        self.await_copy(self.north, case)
+        self.observer.kill()
+        self.north.kill()
+        self.assertEqual(self.download(self.south, case), content)
 
     def test_an_observer_sends_and_reads_through_its_own_member(self):
         for sender, reader in (self.observer, self.south), (self.south, self.observer):

@@ -78,9 +78,13 @@ extension PublicRoutes {
 
     private func eacs(_ range: DRECRange) async throws -> EnergyAnswers.EACs? {
         let records = try await gateway.granules(of: range, limit: EnergyAnswers.EACs.limit + 1)
-        guard !records.isEmpty else { return nil }
         let series = try await gateway.project(range.series.project)?.series
         let minted = series?.first { $0.id == range.series }?.minted
+        guard !records.isEmpty else {
+            guard minted?.intersection(range) != nil, let base = await gateway.base
+            else { return nil }
+            throw Problem.notHeld("EAC", range.description, base)
+        }
         var parts: [Standing.Part] = []
         if let held = minted?.intersection(range), let lots = try await gateway.lots(holding: held)
         {

@@ -130,6 +130,9 @@ extension MemberRoutes {
             return ["status": "found", "contents": document.profile.json]
         } catch DocumentError.refused {
             return ["status": "unavailable", "contents": .null]
+        } catch DocumentError.lost {
+            // Released programs know no further status.
+            return ["status": "unavailable", "contents": .null, "lost": true]
         } catch let error as DocumentError {
             return ["status": .string("\(error)"), "contents": .null]
         }
@@ -162,6 +165,10 @@ extension Problem {
                     status: .serviceUnavailable, code: "unavailable",
                     title: "No member that is reachable holds the document.",
                     headers: [.retryAfter: "60"])
+            case .lost:
+                Problem(
+                    status: .gone, code: "lost", title: "The document is lost.",
+                    detail: "No member has a copy. Ask its author to send it again.")
             case .refused(let reason):
                 Problem(
                     status: .unprocessableContent, code: "documentRefused",

@@ -21,6 +21,8 @@ final class MemberPortal {
     /// By account.
     var tokens: [String: Token] = [:]
     var sources: [Source] = []
+    /// By account, where a user has changed it.
+    var passwords: [String: String] = [:]
     /// The devices to which a plant's counter was linked by mistake.
     var strayLinks: [(plant: Plant, device: Device)] = []
     var scripts: [Script] = []
@@ -45,7 +47,7 @@ final class Source {
     /// The URL of its page.
     let path: String
     /// Empty for a vendor.
-    let secret: String
+    var secret: String
     /// The local midnight from which its days have yet to be found on the ledger.
     var dueFrom = Date.distantFuture
     /// The hour of its logger's next sample.

@@ -16,10 +16,49 @@ extension World {
         require(
             try session.browser.get("/my/people").path == "/my/login", .access,
             "a session outlives its day")
-        let values = ["login": "ann-\(account)", "password": Self.password]
+        let values = [
+            "login": "ann-\(account)", "password": portal.passwords[account] ?? Self.password,
+        ]
         let page = try note("log in", as: account, session.browser.post("/my/login", values))
         require(page.path == "/my", .access, "a user cannot log in again", page.text)
         return session.browser
+    }
+
+    /// Nobody can tell a single authority which passwords and secrets were replaced since its
+    /// backup, so all are renewed.
+    func renewAccess(_ portal: MemberPortal) throws {
+        for (account, session) in portal.sessions.sorted(by: { $0.key < $1.key }) {
+            let browser = session.browser
+            require(
+                try browser.get("/my/people").path == "/my/login", .access,
+                "a restore revives a session")
+            let old = portal.passwords[account] ?? Self.password
+            let page = try browser.post("/my/login", ["login": "ann-\(account)", "password": old])
+            require(page.path == "/my/you", .access, "a restore revives a password", page.text)
+            let new = "\(old) and \(portal.passwords.count) zebras"
+            let changed = try browser.post(
+                "/my/you", ["do": "password", "old": old, "new": new])
+            require(changed.path == "/my", .access, "a password cannot be renewed", changed.text)
+            portal.passwords[account] = new
+            portal.sessions[account]?.lastUse = now
+        }
+        for source in portal.sources where source.kind != .vendor {
+            let path = source.kind == .counters ? "/write" : "/v1/in/payments"
+            require(
+                try call(path, with: source.secret, body: "").status == 401, .access,
+                "a restore revives an inbox's secret")
+            let page = try browser(of: source.device.owner)?.post(
+                source.path, ["do": "secret", "sure": "yes"])
+            if let secret = page?.html.secret(after: "drecin_") {
+                source.secret = secret
+            } else {
+                require(
+                    suspended.contains(source.device.owner), .recovery, "a secret cannot be renewed"
+                )
+                portal.sources.removeAll { $0 === source }
+            }
+        }
+        try check(after: Outcome())
     }
 
     /// The member's settings, for the commands of its operator.

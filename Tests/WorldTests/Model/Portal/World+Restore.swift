@@ -1,7 +1,7 @@
 import Foundation
 
 extension World {
-    /// The member loses its disk just after a backup, and is restored. Its users notice nothing.
+    /// The member loses its disk just after a backup, and is restored. Its users renew access.
     ///
     /// The record of votes is kept: with a single authority, any later block would be lost.
     func restore() throws -> Bool {
@@ -28,6 +28,8 @@ extension World {
         require(
             found.readings == seen.readings && found.lots == seen.lots, .recovery,
             "a restore changed the ledger")
+        try runRoutines()
+        try renewAccess(portal)
         try runRoutines()
         for sale in sales where !sale.invoices.isEmpty && !hasSuspendedParty(sale) {
             try reconcile(sale)

@@ -1,0 +1,79 @@
+import Catalogue
+import GRDB
+import Ledger
+package import Primitives
+import Wire
+
+extension ChainAccess {
+    /// The energy of a series from before this node's snapshot, and the devices that it may be
+    /// from. Nil if the node knows the source of every watt-hour.
+    func earlierEnergy(of series: SeriesID) throws -> (energy: Range<UInt64>, devices: [UInt64])? {
+        guard let energy = try earlierWattHours(of: series),
+            let project = try message(ProtoProjectValue.self, for: .project(series.project))
+        else { return nil }
+        // A reservation's project belongs to the buyer, so any producer may have delivered to it.
+        let recorded: [UInt64] = try UInt64.fetchAll(
+            db,
+            sql: """
+                SELECT device FROM account_device CROSS JOIN device_total USING (device)
+                WHERE (account = ? OR ?) AND wh > 0
+                """, arguments: [Int64(bitPattern: project.owner), project.kind == .reservation])
+        let devices: [UInt64] = try recorded.filter { id in
+            try lastRevision(of: DeviceID(id))?.value.details.country == project.country
+                && (project.kind != .reservation || baseline(of: DeviceID(id)).assignedUntil > 0)
+        }
+        return (energy, devices)
+    }
+
+    /// The D-RECs of a range whose sources this node does not know.
+    func earlierDRECs(in range: DRECRange) throws -> [DRECRange] {
+        guard let energy = try earlierWattHours(of: range.series),
+            let part = DRECRange(series: range.series, touching: energy)?.intersection(range)
+        else { return [] }
+        return [part]
+    }
+
+    /// The same if a device that meets a condition may be among the sources. Filters leave these
+    /// out, so that a node from a snapshot never sells energy of the wrong origin.
+    func earlierDRECs(in range: DRECRange, possiblyOf isMeant: (DeviceID) throws -> Bool) throws
+        -> [DRECRange]
+    {
+        let parts: [DRECRange] = try earlierDRECs(in: range)
+        guard !parts.isEmpty, let earlier = try earlierEnergy(of: range.series) else { return [] }
+        return try earlier.devices.contains { try isMeant(DeviceID($0)) } ? parts : []
+    }
+
+    /// All earlier D-RECs that may have energy of a device.
+    func earlierDRECs(possiblyOf device: DeviceID) throws -> [DRECRange] {
+        guard try base() != nil, let owner = try lastRevision(of: device)?.value.owner
+        else { return [] }
+        var found: [DRECRange] = []
+        try forEachLeaf(of: .series) { key, bytes in
+            let issued: UInt64 = try decode(ProtoSeriesValue.self, bytes, key).issuedWattHours
+            guard let range = DRECRange(series: key.series, touching: 0..<issued),
+                let project = try message(
+                    ProtoProjectValue.self, for: .project(key.series.project)),
+                project.owner == owner || project.kind == .reservation
+            else { return }
+            found += try earlierDRECs(in: range) { $0 == device }
+        }
+        return found
+    }
+
+    /// The D-RECs that are in doubt here, and may be available on a node with the whole history.
+    package func doubtedEarlierDRECs() throws -> [DRECRange] {
+        guard try base() != nil else { return [] }
+        return try suspendedRuns().flatMap { try earlierDRECs(in: $0) }.merged
+    }
+
+    private func earlierWattHours(of series: SeriesID) throws -> Range<UInt64>? {
+        guard try base() != nil, try !isAttested(series),
+            let issued = try message(ProtoSeriesValue.self, for: .series(series))?.issuedWattHours
+        else { return nil }
+        let first: UInt64? = try UInt64.fetchOne(
+            db, sql: "SELECT min(offset) FROM placement WHERE project = ? AND vintage = ?",
+            arguments: [series.project.sql, Int64(series.vintage)])
+        let end: UInt64 = first ?? issued
+        return end > 0 ? 0..<end : nil
+    }
+}

@@ -1,0 +1,100 @@
+import Foundation
+import Primitives
+import Testing
+
+@testable import Shares
+
+@Suite struct ShareTests {
+    private let ann = Consumer.account(AccountID(2))
+    private let bob = Consumer.account(AccountID(3))
+    private let noon = Timestamp(1_800_000_000)
+
+    @Test func `a rate allows its whole share at once, and says when the next fits`() throws {
+        let book = ShareBook()
+        for _ in 0..<200 { try book.spend(of: .documents, for: ann, at: noon) }
+        let refusal = #expect(throws: ShareExceeded.self) {
+            try book.spend(of: .documents, for: ann, at: noon)
+        }
+        #expect(
+            refusal?.description
+                == "You have reached the limit of 200 documents a day. Try again in 8 minutes.")
+        try book.spend(of: .documents, for: bob, at: noon)
+        try book.spend(of: .documents, for: ann, client: AccountID(9), at: noon)
+        #expect(throws: ShareExceeded.self) {
+            try book.spend(of: .documents, for: ann, at: Timestamp(noon.rawValue + 431))
+        }
+        try book.spend(of: .documents, for: ann, at: Timestamp(noon.rawValue + 432))
+    }
+
+    @Test func `many visitors reach a common limit, and no account does`() throws {
+        let book = ShareBook()
+        for visitor in 0..<500 {
+            try book.spend(of: .confirmationMails, for: .visitor(visitor), at: noon)
+        }
+        let refusal = #expect(throws: ShareExceeded.self) {
+            try book.spend(of: .confirmationMails, for: .visitor(500), at: noon)
+        }
+        #expect(refusal?.isCommon == true)
+        try book.spend(of: .confirmationMails, for: ann, at: noon)
+    }
+
+    @Test func `a small user is served when large ones hold all memory`() throws {
+        let book = ShareBook()
+        let first = try book.hold(250_000_000, of: .arrivingFiles, for: ann)
+        let second = try book.hold(250_000_000, of: .arrivingFiles, for: bob)
+        #expect(throws: ShareExceeded.self) { try first.add(1) }
+        let third = try book.hold(10_000_000, of: .arrivingFiles, for: .account(AccountID(4)))
+        #expect(throws: ShareExceeded.self) { try third.add(10_000_000) }
+        second.release()
+        try third.add(10_000_000)
+        withExtendedLifetime(first) {}
+    }
+
+    @Test func `a consumer without other requests never waits behind a backlog`() {
+        var queue = FairQueue(width: 2)
+        let now = ContinuousClock.now
+        #expect((1...100).filter { queue.add($0, of: ann, at: now) } == [1, 2])
+        #expect([101, 102].map { queue.add($0, of: bob, at: now) } == [true, false])
+        queue.remove(1, of: ann)
+        #expect(queue.next(at: now) == nil)
+        queue.remove(101, of: bob)
+        #expect([queue.next(at: now), queue.next(at: now)] == [102, nil])
+        // Slow requests stop counting.
+        #expect(queue.next(at: now + .seconds(1)) == 3)
+    }
+
+    @Test func `visitors together stay within the width, and take turns`() {
+        var queue = FairQueue(width: 2)
+        let now = ContinuousClock.now
+        let started = (1...9).filter {
+            queue.add($0, of: .visitor($0 < 9 ? Int($0 % 2) : 9), at: now + .milliseconds($0))
+        }
+        #expect(started == [1, 2])
+        var order: [UInt64] = []
+        var running: (ticket: UInt64, visitor: Int) = (1, 1)
+        for step in 1...3 {
+            queue.remove(running.ticket, of: .visitor(running.visitor))
+            let next = queue.next(at: now + .milliseconds(10 * step)) ?? 0
+            order.append(next)
+            running = (next, next == 9 ? 9 : 1)
+        }
+        #expect(order == [3, 9, 5])
+    }
+
+    @Test func `the manual's table has every share with its limits`() throws {
+        let page = URL(filePath: #filePath).deletingLastPathComponent()
+            .appending(path: "../../Sources/drec/Manual/Limits.md")
+        let rows = try String(contentsOf: page, encoding: .utf8).split(separator: "\n")
+            .filter { $0.hasPrefix("| `") }.map {
+                $0.split(separator: "|").map { $0.filter { $0 != " " } }
+            }
+        let expected = Share.allCases.map { share in
+            let rule = share.rule
+            return ["`\(share.rawValue)`"]
+                + [rule.account, rule.visitor, rule.allAccounts, rule.allVisitors].map {
+                    $0.map(String.init) ?? ""
+                }
+        }
+        #expect(rows.map { [$0[0]] + $0.suffix(4) } == expected)
+    }
+}

@@ -1,0 +1,122 @@
+"""A node that began from a snapshot answers like a full node, or says that it lacks history."""
+
+import json
+import re
+import urllib.parse
+import urllib.request
+
+import pytest
+
+from harness import processes
+from harness.cluster import Node
+from harness.portal_cluster import PortalCluster
+from harness.sales import invoice_options
+
+pytestmark = pytest.mark.heavy
+
+#: About the node or the moment, and not about the ledger.
+OWN = ("/v1/status", "/v1/events", "/openapi.json", "/v1/log", "/log/", "/livez", "/readyz", "/metrics")
+
+
+def build(site):
+    """Two pages of one seller, a sale, a redemption and a suspended device."""
+    seller, buyer = site.ledger.developer, ["--key", f"{site.network.directory}/buyer.key", "--account", site.buyer]
+    initiative = ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"]
+
+    def number(*arguments):
+        return str(json.loads(site.drec(*arguments, "--json").stdout)["number"])
+
+    for name, country, place in ("clinic", "KEN", ("-1.2", "36.9")), ("mill", "UGA", ("0.3", "32.6")):
+        site.drec("device", "register", "--external-id", name, "--capacity-kw", "20", "--country", country,
+                  "--commissioned", "2021-03-01", "--latitude", place[0], "--longitude", place[1], *seller)
+        assert site.finish("readings", site.new_readings(10).replace("roof", name), name)[0] == 200
+    pages = [number("page", "publish", "--name", device, "--devices", device, "--price", "20", "--currency", "EUR",
+                    "--consent", "yes", *seller) for device in ("D1", "D3")]
+    request = number("sale", "request", "--page", pages[1], "--kilowatt-hours", "10", "--billing", "Kiel", *buyer)
+    site.drec("sale", "accept", request, *invoice_options(), *seller)
+    site.ledger.trade(site.node)
+    site.finish("redemptions", {"kilowattHours": 150, "beneficiary": "School", "location": "KEN", "purpose": "Office",
+                                "period": "2025"}, "redemption")
+    site.drec("device", "suspend", "D2", "--reason", "falseData", *initiative)
+    return pages
+
+
+def paths(full):
+    """Every route of the description, with a few ids of each kind that the full node knows."""
+    lots = [lot["range"] for lot in full.pages("/v1/lots")]
+    numbers = [*map(str, range(1, full.await_status()["logSize"]))]
+    kinds = [numbers, lots, *([f"{letter}{number}" for number in (1, 2, 3)] for letter in "ADP")]
+    for route, methods in full.ask("/openapi.json")["paths"].items():
+        if "get" not in methods or route.startswith(OWN):
+            continue
+        for ids in kinds if "{" in route else [[""]]:
+            for one in ids:
+                path = re.sub(r"\{\w+}", urllib.parse.quote(one), route)
+                status = full.get(path)[0]
+                if status == 200:
+                    yield path
+                elif status == 400:
+                    break
+
+
+def admits_its_gap(text):
+    return re.search(rb'"notHeld"|"history":\{|"history"[,\]]|"availableUnknown":true|"sourceUnknown"', text)
+
+
+def history_header(node, path):
+    with urllib.request.urlopen(f"http://127.0.0.1:{node.settings()['public']['port']}{path}") as answer:
+        return answer.headers["DREC-History-After"]
+
+
+def differences(right, given, place=""):
+    if isinstance(right, dict) and isinstance(given, dict):
+        for key in right.keys() | given.keys():
+            yield from differences(right.get(key), given.get(key), f"{place}.{key}")
+    elif isinstance(right, list) and isinstance(given, list) and len(right) == len(given):
+        for pair in zip(right, given):
+            yield from differences(*pair, place)
+    elif right != given:
+        yield f"{place}: {str(right)[:150]} became {str(given)[:150]}"
+
+
+def test_every_route_is_right_or_names_the_missing_history():
+    site = PortalCluster(1)
+    whole, split = reversed(build(site))
+    snapshot = f"{site.folder}/all.snapshot"
+    site.drec("node", "snapshot", "create", "--config", site.node.configuration, snapshot)
+    peers = site.network.nodes[1].settings()["peers"]
+    ports = map(str, processes.free_ports(3))
+    site.drec("node", "snapshot", "restore", snapshot, f"{site.network.directory}/observer-late", "--genesis",
+              f"{site.network.directory}/genesis.json", "--peers", peers,
+              *(word for pair in zip(("--public-port", "--member-port", "--peer-port"), ports) for word in pair))
+    late = Node(site.network.directory, "observer-late")
+    site.node.stop()
+    key = json.loads(site.drec("key", "show", f"{late.directory}/tls.key", "--json").stdout)["publicKey"]
+    with open(f"{site.folder}/readers", "w", encoding="utf-8") as file:
+        file.write(key)
+    site.node.write(profileReaders=file.name)
+    late.write(profilesFrom="authority-0")
+    site.start()
+    site.network.nodes.append(late)
+    late.start()
+    processes.poll(late.said, lambda: late.is_ready() and late.get(f"/v1/pages/{split}")[0] == 200
+                   and late.get(f"/v1/pages/{whole}")[0] == 200)
+
+    available = [node.ask(f"/v1/pages/{whole}")["availableKilowattHours"] for node in (site.node, late)]
+    assert available[0] == available[1] > 0
+    assert late.ask(f"/v1/pages/{split}")["availableUnknown"] is True
+    assert "does not know how much is for sale" in late.get(f"/pages/{split}")[1].decode()
+    filters = ["offTaker=school", "without=D2", f"page={whole}", f"page={split}"]
+    site.network.await_same_head([site.node, late])
+    for query in filters:
+        supply = [node.ask(f"/v1/accounts/{site.account}/supply?{query}")["ranges"] for node in (site.node, late)]
+        assert set(supply[1]) <= set(supply[0]), query
+    assert late.ask("/v1/drecs/DREC101-2024-1")["standing"] == "doubted"
+    assert history_header(site.node, "/v1/devices") is None
+    wrong = {}
+    for path in [*paths(site.node), *(f"/v1/accounts/{site.account}/supply?{query}" for query in filters)]:
+        right, (status, given) = site.node.get(path)[1], late.get(path)
+        if given != right and not admits_its_gap(given) and not (status == 200 and history_header(late, path)):
+            wrong[path] = sorted(set(differences(json.loads(right), json.loads(given))))
+    site.network.close()
+    assert not wrong, json.dumps(wrong, indent=1)

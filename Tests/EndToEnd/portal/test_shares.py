@@ -1,0 +1,144 @@
+"""One account or visitor uses up its share, and the others notice nothing."""
+
+import json
+import os
+import pathlib
+import re
+import socket
+
+from harness.document_author import DocumentAuthor
+from harness.page_text import words
+from harness.portal_client import PASSWORD, Client, PortalNetwork
+from harness.processes import poll
+from harness.sales import pdf
+
+
+def visitor(number):
+    return {"X-Forwarded-For": f"192.0.2.{number}"}
+
+
+class ShareTests(PortalNetwork):
+    @classmethod
+    def configure_node(cls):
+        super().configure_node()
+        file = pathlib.Path(cls.config)
+        settings = json.loads(file.read_text())
+        settings["node"]["limits"] = {"clientHeader": "X-Forwarded-For"}
+        settings["node"]["shares"] = {"documents": 30, "threadDocuments": 3, "moves": 2, "waitingMoves": 3}
+        file.write_text(json.dumps(settings))
+
+    def author(self, kind="buyer"):
+        account, signer = self.register(kind)
+        return DocumentAuthor(self.network.member, signer[1], account), signer
+
+    def apply(self, login, files=(), name="Zoe", address=1):
+        person = Client(self.port)
+        status, _, page = person.form(
+            "/my/register", files, visitor(address), kind="buyer", legalName="", country="KEN", name=name,
+            login=login, password=PASSWORD, address="Kisumu", contact="1", terms="yes")
+        self.assertEqual(status, 303, words(page))
+        return person
+
+    def stored(self, content):
+        return any(content in file.read_bytes()
+                   for file in pathlib.Path(self.config).parent.rglob("*") if file.is_file())
+
+    def test_commitments_without_uploads_count_and_their_notices_are_added_up(self):
+        reader, signer = self.register("developer")
+        ann = self.member("ann", signer)
+        flooder, _ = self.author()
+        results = flooder.commit("case", [os.urandom(32) for _ in range(40)], [reader])
+        self.assertEqual([result["status"] for result in results], [200] * 30 + [429] * 10)
+        self.assertRegex(results[-1]["body"]["detail"], r"limit of 30 documents a day\. Try again in 4\d minutes")
+        token = {"Authorization": f"Bearer {ann.token(roles='all')}"}
+        other, _ = self.author("developer")
+        other.send("case", [{"subject": "Hello"}], [reader])
+
+        def sent():
+            items = json.loads(Client(self.port).ask("GET", f"/v1/acting/{reader}/notifications", headers=token)[2])
+            return [item["party"] for item in items["items"] if item["kind"] == "caseMessage"]
+
+        poll("the other sender's notice is sent", lambda: f"A{other.account}" in sent())
+        self.assertEqual(sent().count(f"A{flooder.account}"), 10)
+        self.assertIn("Lost: no member has a copy", ann.ask("GET", "/my/cases")[2])
+
+    def test_a_thread_is_limited_for_each_of_its_authors(self):
+        first, _ = self.author()
+        second, _ = self.author()
+        [(thread, _)] = first.send("case", [{"subject": "Hello"}], [f"A{second.account}"])
+        statuses = [first.commit("case", [os.urandom(32)], [f"A{second.account}"], thread)[0]["status"]
+                    for _ in range(3)]
+        self.assertEqual(statuses, [200, 200, 429])
+        self.assertEqual(len(second.send("case", [{"note": "Stop"}], [f"A{first.account}"], thread)), 1)
+
+    def test_a_suspended_account_reaches_the_initiative_and_its_old_threads_only(self):
+        author, signer = self.author()
+        stranger, _ = self.register("buyer")
+        [(thread, _)] = author.send("case", [{"subject": "Before"}], [stranger])
+        self.drec("account", "suspend", signer[3], *self.initiative)
+        statuses = [author.commit("case", [os.urandom(32)], [reader], old)[0]["status"]
+                    for reader, old in ((stranger, None), (stranger, thread), ("A1", None))]
+        self.assertEqual(statuses, [422, 200, 200])
+
+    def test_moves_have_a_share_for_each_visitor_and_places_of_their_own(self):
+        def move(address, login):
+            client = Client(self.port)
+            form = {"account": "A1", "name": "Mover", "login": login, "password": PASSWORD}
+            status, _, page = client.ask("POST", "/my/move", form, visitor(address))
+            return status, client.headers["Retry-After"], words(page)
+
+        self.assertEqual([move(10, f"mover{number}")[0] for number in range(2)], [303, 303])
+        status, retry, text = move(10, "mover2")
+        self.assertEqual(status, 429)
+        self.assertIn("limit of 2 applications a day", text)
+        self.assertGreater(int(retry), 40_000)
+        self.assertEqual(move(11, "mover3")[0], 303)
+        self.assertIn("This node has reached its limit of 3 applications that wait", move(12, "mover4")[2])
+        self.apply("applicant", address=10)
+
+    def test_stalled_forms_of_a_visitor_hold_up_neither_users_nor_other_visitors(self):
+        head = (f"POST /my/register HTTP/1.1\r\nHost: 127.0.0.1:{self.port}\r\nSec-Fetch-Site: same-origin\r\n"
+                "X-Forwarded-For: 192.0.2.20\r\nContent-Type: multipart/form-data; boundary=b\r\n"
+                "Content-Length: 32000000\r\n\r\n"
+                '--b\r\nContent-Disposition: form-data; name="files"; filename="a.pdf"\r\n\r\n')
+        stalled = self.enterContext(socket.create_connection(("127.0.0.1", self.port)))
+        stalled.sendall(head.encode() + b"x" * 31_000_000)
+        paper = [("a.pdf", pdf(4_000_000))]
+        poll("the same visitor is refused",
+             lambda: "34 MB of files that arrive at once" in Client(self.port).form(
+                 "/my/register", paper, visitor(20))[2])
+        self.apply("other-visitor", paper, address=21)
+        user = self.member("user", self.register("developer")[1])
+        sent = user.form("/my/cases", paper, visitor(20), do="document-send", to="A1", subject="Papers")
+        self.assertRegex(sent[1], r"^/my/cases/\d+")
+
+    def test_applicants_erase_their_papers_before_and_after_their_admission(self):
+        waiting = self.apply("waiting", [("id.pdf", b"%PDF-1.7 PASSPORT-ONE")], address=30)
+        self.assertTrue(self.stored(b"PASSPORT-ONE"))
+        self.assertIn("Withdraw the application", waiting.ask("GET", "/my")[2])
+        waiting.ask("POST", "/my/leave", {"again": "yes"})
+        self.assertFalse(self.stored(b"PASSPORT-ONE"))
+
+        admitted = self.apply("admitted", [("id.pdf", b"%PDF-1.7 PASSPORT-TWO")], "Z" + "\u0301" * 50_000, address=30)
+        sponsor = self.member("sponsor", self.initiative)
+        clients = sponsor.ask("GET", "/my/clients")[2]
+        self.assertNotIn("\u0301" * 100, clients)
+        number = max(re.findall(r'name="application" value="(\d+)"', clients), key=int)
+        sponsor.ask("POST", "/my/clients", {"application": number, "choice": "accept", "sure": "yes"})
+        case = re.search(r"/my/cases/(\d+)", admitted.ask("GET", "/my/cases")[2])
+        self.assertIn("document-withdraw", admitted.ask("GET", case[0])[2])
+        self.assertTrue(self.stored(b"PASSPORT-TWO"))
+        admitted.ask("POST", case[0], {"do": "document-withdraw", "document": case[1], "sure": "yes"})
+        poll("the papers are erased", lambda: not self.stored(b"PASSPORT-TWO"))
+
+    def test_no_field_of_a_document_starts_a_line_of_a_terminal(self):
+        author, _ = self.author("developer")
+        reader, signer = self.register("auditor")
+        forged = "Text\nFORGED\r\nFORGED\u2028FORGED"
+        fields = {name: forged for name in ("subject", "note", "billing", "bank", "devices", "number")}
+        numbers = [author.send(kind, [fields], [reader])[0][0] for kind in ("case", "evidence", "request")]
+        commands = [("document", "show", str(number)) for number in numbers]
+        commands += [("sale", "show", str(numbers[2])), ("sale", "list"), ("review", "queue")]
+        said = "".join(self.drec(*command, *signer).stdout for command in commands)
+        self.assertIn("| FORGED", said)
+        self.assertEqual([line for line in said.splitlines() if line.lstrip().startswith("FORGED")], [])
