@@ -59,7 +59,8 @@ struct SellerStock: Sendable {
             $0.record.value.entry > $1.record.value.entry
         }
         var stock: SellerStock = try await store.read { try readingState(pages, $0, at: time) }
-        try await stock.scan(stock.sellable, in: store)
+        let doubted: [DRECRange] = try await store.read { try $0.doubtedEarlierDRECs() }
+        try await stock.scan(stock.sellable + doubted, in: store)
         return try await store.read { [stock] in try stock.withListings(pages, $0, at: time) }
     }
 

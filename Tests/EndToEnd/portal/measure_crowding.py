@@ -50,7 +50,8 @@ def attacks(site, paths, signer):
             lambda: Client(site.port).form(
                 "/my/register", paper, kind="buyer", legalName="", country="KEN", name="Zoe", address="Kisumu",
                 login=f"zoe{next(names)}@b.example", password=PASSWORD, contact="1", terms="yes")[0]]
-    client.join(site.drec("portal", "invite", "Mal", "--config", site.node.configuration, *signer).stdout.strip(), "mal")
+    link = site.drec("portal", "invite", "Mal", "--config", site.node.configuration, *signer).stdout.strip()
+    client.join(link, "mal")
     token = {"Authorization": f"Bearer {client.token()}", "Content-Type": "text/csv"}
     author = DocumentAuthor(site.node.member, signer[1], signer[3])
     rows = "device,start,end,wh\n" + "unknown,2025-01-01,2025-01-02,1\n" * 5_000
@@ -107,8 +108,9 @@ def main(seconds):
     site.start()
     resource.prlimit(site.node.process.pid, resource.RLIMIT_DATA, (2 << 30, 2 << 30))
     key = f"{site.folder}/mal.key"
-    said = site.drec("account", "register", "--kind", "developer", "--name", "Mal", "--country", "KEN", "--new-key", key,
-                     "--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1").stdout
+    said = site.drec("account", "register", "--kind", "developer", "--name", "Mal", "--country", "KEN",
+                     "--account", "A1", "--key", f"{site.network.directory}/keys/initiative.key",
+                     "--new-key", key).stdout
     paths, results = routes(site), multiprocessing.Queue()
     attackers = [multiprocessing.Process(target=attack, args=(attacks(site, paths, signer), seconds, results))
                  for signer in (["--key", key, "--account", said.split()[0]], None)]
