@@ -33,7 +33,7 @@ actor CopyKeeper {
 
     /// The number of complete documents that should have a second copy by now, and have none.
     func overdueCount() async throws -> Int {
-        guard try vault.possibleHolders().count >= holdersNeeded else { return 0 }
+        guard try await vault.possibleHolders().count >= holdersNeeded else { return 0 }
         var count: Int = 0
         for held in try await store.withoutCopy()
         where held.stored.rawValue + Self.graceSeconds < vault.gateway.now.rawValue {
@@ -44,7 +44,7 @@ actor CopyKeeper {
 
     /// Makes the next few copies.
     func makeCopies() async throws {
-        let holders: [PublicKey] = try vault.holders(among: vault.sources)
+        let holders: [PublicKey] = try await vault.holders(among: vault.sources)
         if !connected.isSuperset(of: holders) { retries = [:] }
         connected = Set(holders)
         guard holders.count >= holdersNeeded else { return }
@@ -67,8 +67,8 @@ actor CopyKeeper {
 
     /// A holder that connects may have lost its disk, and one that has left is of no use.
     func checkCopies() async throws {
-        let all: Set<PublicKey> = Set(try vault.possibleHolders())
-        let present: Set<PublicKey> = Set(try vault.holders(among: vault.sources))
+        let all: Set<PublicKey> = Set(try await vault.possibleHolders())
+        let present: Set<PublicKey> = Set(try await vault.holders(among: vault.sources))
         var arrived: Set<PublicKey> = present.subtracting(checked.connected)
         var silent: Set<PublicKey> = []
         for held in arrived.isEmpty && all == checked.all ? [] : try await store.withCopy() {

@@ -14,16 +14,16 @@ extension DocumentVault {
     private static let copyRules: UInt64 = 9
 
     /// The nodes that this one can give second copies to: for an observer, its own authority.
-    func possibleHolders() throws -> [PublicKey] {
+    func possibleHolders() async throws -> [PublicKey] {
         if let source = gateway.audience.source { return [source] }
         guard gateway.peering != nil, acceptsUploads else { return [] }
-        return try gateway.store.authorities().members.compactMap { PublicKey(bytes: $0.tlsKey) }
-            .filter { $0.words != node }
+        return try await gateway.store.read { try $0.latestAuthorities() }.members
+            .compactMap { PublicKey(bytes: $0.tlsKey) }.filter { $0.words != node }
     }
 
     /// Those of them that are among some connected peers.
-    func holders(among peers: [PublicKey]) throws -> [PublicKey] {
-        try possibleHolders().filter { holder in
+    func holders(among peers: [PublicKey]) async throws -> [PublicKey] {
+        try await possibleHolders().filter { holder in
             let program: ProgramVersion? = gateway.peering?.program(of: holder).flatMap {
                 ProgramVersion(said: $0)
             }
@@ -62,7 +62,7 @@ extension DocumentVault {
         request.authorization = authorization
         request.part = UInt32(part.number)
         var found: [PublicKey: ProtoCopyResponse] = await mailbox.ask(
-            try holders(among: peers), request, by: gateway.peering)
+            try await holders(among: peers), request, by: gateway.peering)
         let answered: Int = found.count
         // This node may store one half itself.
         let own: ProtoCopyResponse = try await copies(of: record)
@@ -85,7 +85,7 @@ extension DocumentVault {
             }
             if let value { return value }
         }
-        guard !isUnreachable, try answered == possibleHolders().count else {
+        guard !isUnreachable, try await answered == possibleHolders().count else {
             throw DocumentError.unavailable
         }
         notes.noteLost(part)

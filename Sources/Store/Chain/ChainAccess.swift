@@ -132,7 +132,7 @@ package struct ChainAccess: StateReader {
         }
     }
 
-    func latestAuthorities() throws -> AuthoritySet {
+    package func latestAuthorities() throws -> AuthoritySet {
         let leaf = try last(
             atOrBefore: .authorities(Epoch(.max)), downTo: .authorities(Epoch(0)))
         guard let leaf else { throw StoreError.damaged("no authority set") }

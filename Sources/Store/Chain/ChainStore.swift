@@ -157,6 +157,8 @@ package struct ChainStore: Sendable {
     }
 
     /// The latest set of authorities, without the state tree that ``load()`` takes seconds for.
+    ///
+    /// Only for a node's start: called from tasks, it blocks the threads that other readers need.
     package func authorities() throws -> AuthoritySet {
         try mapping { try pool.read { try ChainAccess($0).latestAuthorities() } }
     }
