@@ -41,7 +41,7 @@ struct HelpView {
             tr(
                 "Send open invitations again, restart your webhooks, and check your email settings."
             ),
-            tr("Replace the secret of each <a>inbox</a> that has stopped.", link: .sources),
+            tr("Replace the secret of each inbox that has stopped."),
             tr(
                 """
                 If a login is locked, end its access and invite the user again, or ask the \

@@ -35,8 +35,8 @@ extension CanonicalJSON {
         case .null, .string(""), .array([]): "none"
         case .boolean(let value): value ? "yes" : "no"
         case .string(let text):
-            text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).joined(
-                separator: "\n\(margin)  | ")
+            text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
+                .joined(separator: "\n\(margin)  | ")
         case .integer, .array, .object: canonicalText
         }
     }

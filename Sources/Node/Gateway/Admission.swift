@@ -23,9 +23,14 @@ struct Admission: Sendable {
         max(Inbox.size(of: transaction), 4_000)
     }
 
-    /// - Parameter sender: the account of a key whose signature has been checked.
+    /// - Parameters:
+    ///   - sender: the account of a key whose signature has been checked.
+    ///   - isForwarded: true if it comes from a peer. Such documents count apart, so that they
+    ///     leave the account its uploads at this node.
     /// - Throws: ``Shares/ShareExceeded``.
-    func charge(_ transaction: Transaction, to sender: AccountID) async throws {
+    func charge(_ transaction: Transaction, to sender: AccountID, isForwarded: Bool = false)
+        async throws
+    {
         let now: Timestamp = Timestamp(time() / 1_000)
         if case .commitDocument(let action) = transaction.body.action, !action.commitment.isEmpty {
             let author: AccountID = AccountID(transaction.body.account)
@@ -39,7 +44,8 @@ struct Admission: Sendable {
                 try shares.check(stored: count + 1, of: .threadDocuments)
             }
             // Anybody can name any author, so the share is the sender's for that author.
-            try shares.spend(of: .documents, for: .account(sender), client: author, at: now)
+            let client: AccountID = isForwarded ? Self.unknownSender : author
+            try shares.spend(of: .documents, for: .account(sender), client: client, at: now)
         }
         try shares.spend(
             Self.weight(of: transaction), of: .transactions, for: .account(sender), at: now)

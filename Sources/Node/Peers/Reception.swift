@@ -195,7 +195,7 @@ final class Reception: Sendable {
                 let valid: CheckedTransaction = try CheckedTransaction(checking: transaction)
                 // The member's own observers have charged it already.
                 if !audience.readers.contains(key),
-                    (try? await admission.charge(transaction, to: sender)) == nil
+                    (try? await admission.charge(transaction, to: sender, isForwarded: true)) == nil
                 {
                     continue
                 }

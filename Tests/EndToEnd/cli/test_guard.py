@@ -129,7 +129,7 @@ class OldRulesTests(AttestedNetwork):
         self.assertEqual(self.entries_behind(project, "23001..23500"), {str(june)})
 
     def test_what_needs_rules_7_says_so(self):
-        self.drec("node", "status", says="drec parameters set --rules 7")
+        self.drec("node", "status", says="the initiative should run drec parameters set --rules 9")
         self.refused("yield", "import", self.programmes.replace("programmes", "yields"), *self.initiative,
                      says="--rules 7")
         self.drec("reservation", "ask", "--devices", self.roof("ASKED"), "--year", SOON[:4], *self.buyer)

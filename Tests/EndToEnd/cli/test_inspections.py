@@ -82,8 +82,8 @@ class InspectionTests(ClaimNetwork):
         self.record(inspection, roof, "fine", code=REFUSED, says="unreachable")
         self.record(inspection, roof, "confirmed", says="Visits left: 1")
         result = self.published(inspection)
-        false_draws = drawn[ghost]["draws"] + drawn[shed]["draws"] / 4
-        self.assertHas(result, frameWattHours=100_000, estimatePpm=false_draws / 200 * 1e6)
+        false_quarters = 4 * drawn[ghost]["draws"] + drawn[shed]["draws"]
+        self.assertHas(result, frameWattHours=100_000, estimatePpm=false_quarters * 1_000_000 // (4 * 200))
         self.drec("inspection", "publish", inspection, "--yes", *self.auditor, code=REFUSED, says="already published")
         self.drec("inspection", "list", says=f"published  {self.auditor[3]}  {result['drawn']}  Energy that")
 

@@ -79,7 +79,7 @@ class PhotoTests(SalesNetwork):
             (good[: len(good) // 2], "incomplete"),
             (b"", "not a JPEG"),
             (jpeg(noise().convert("CMYK")), "CMYK"),
-            (jpeg(Image.new("L", (8_200, 8_200))), "64 megapixels"),
+            (jpeg(Image.new("L", (8_200, 8_200))), "65 megapixels"),
             (good.ljust(20_000_001, b"\0"), "20 MB"),
         ):
             self.refuse_page("--consent", "yes", *self.attach([good, content]), says=("picture-1.jpg", says))

@@ -1,11 +1,13 @@
 """A portal with records of most kinds, whose requests are watched for the end of the node."""
 
 import collections
+import contextlib
 import datetime
 import http.client
 import itertools
 import json
 import re
+import sqlite3
 import urllib.parse
 
 from harness.daily_readings import reads
@@ -172,6 +174,8 @@ class FarNetwork(PortalNetwork, SalesNetwork):
     def await_notices(self):
         """Returns when the portal has followed the ledger up to a new entry."""
         last = int(self.requested())
-        path = "/v1/acting/A4/notifications"
-        poll("the seller is notified", lambda: any(
-            item["entry"] == last for item in json.loads(self.call("developer", "GET", path)[1])["items"]))
+        # The file, because a token sees the sum of so many requests only after an hour.
+        with contextlib.closing(sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"), timeout=60)) as file:
+            poll("the seller is notified", lambda: file.execute(
+                "SELECT 1 FROM notice WHERE account = 4 AND entry = ?", [last]).fetchall())
+        self.assertEqual(self.call("developer", "GET", "/v1/acting/A4/notifications")[0], 200)

@@ -114,7 +114,7 @@ def main(seconds):
     paths, results = routes(site), multiprocessing.Queue()
     attackers = [multiprocessing.Process(target=attack, args=(attacks(site, paths, signer), seconds, results))
                  for signer in (["--key", key, "--account", said.split()[0]], None)]
-    idle, before = work(site, 10), disk(site)
+    idle, before = work(site, seconds / 10), disk(site)
     for attacker in attackers:
         attacker.start()
     busy = work(site, seconds)
@@ -123,6 +123,7 @@ def main(seconds):
         print(f"{name:20} {idle[name]:6.1f} ms idle {busy[name]:7.1f} ms crowded {busy[name] / idle[name]:5.1f} times")
     peak = re.search(r"VmHWM:\s+(\d+)", pathlib.Path(f"/proc/{site.node.process.pid}/status").read_text())[1]
     print(f"{len(paths)} paths; the disk grew by {disk(site) - before} MB; peak memory {int(peak) // 1_000} MB")
+    site.network.close()
 
 
 if __name__ == "__main__":

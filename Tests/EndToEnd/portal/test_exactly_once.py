@@ -11,6 +11,7 @@ import unittest
 import pytest
 
 from harness.kill_steps import CUT_OFF, KillSteps
+from harness.portal_client import PASSWORD
 from harness.portal_cluster import PortalCluster
 from harness.processes import poll
 
@@ -124,6 +125,7 @@ class RestoreTests(unittest.TestCase):
             [late[2], late[0], late[1]],
         )
         self.assertEqual(site.act("trades", trade, "before the backup"), early)
+        self.assertEqual(site.person.ask("POST", "/my/login", {"login": "ann", "password": PASSWORD})[0], 303)
         self.assertEqual(poll(node.account, site.order_notes), note)
         again = site.finish("reads", readings, "2024")[1]
         self.assertEqual((again["recorded"], again["known"]), (0, 200))

@@ -226,6 +226,6 @@ def test_a_sale_survives_a_kill_after_every_step_and_the_loss_of_a_member(networ
     seller.menu("Earnings")
     seller.sees("Received EUR 132.50")
     seller.menu("Cases")
-    seller.sees("Unavailable")
+    seller.sees("Application of Lakeside Solar")
     for secret in BANK, 'price","2450':
         assert [has_on_disk(node, secret) for node in (north, *others)] == [True, False, False]

@@ -1,0 +1,19 @@
+"""A node keeps serving one account while others flood it. measure_crowding.py has the times."""
+
+import os
+import pathlib
+import subprocess
+import sys
+
+import pytest
+
+from harness.processes import PATIENCE
+
+
+@pytest.mark.heavy
+def test_every_page_and_upload_of_an_honest_account_succeeds():
+    script = pathlib.Path(__file__).with_name("measure_crowding.py")
+    done = subprocess.run([sys.executable, script, "3"], capture_output=True, text=True, timeout=PATIENCE, check=False,
+                          env={**os.environ, "PYTHONPATH": str(script.parent.parent)})
+    assert done.returncode == 0, done.stderr
+    assert '"429"' in done.stdout
