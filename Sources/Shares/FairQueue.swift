@@ -1,7 +1,8 @@
 /// Decides whose request a node works on next. It has no clock of its own.
 ///
 /// The node works on `width` requests at a time, and consumers take turns. A consumer with no other
-/// request starts at once, so its wait does not depend on how much the others have sent.
+/// request starts at once, so its wait does not depend on how much the others have sent. While such
+/// a consumer is about, backlogs get only half of the width, which leaves it a processor.
 struct FairQueue {
     /// A request that works or waits.
     private struct Entry {
@@ -18,6 +19,8 @@ struct FairQueue {
     private var waiting: [Consumer: [Entry]] = [:]
     /// The time at which each waiting consumer last started a request.
     private var served: [Consumer: ContinuousClock.Instant] = [:]
+    /// The time at which a request last started ahead of a backlog.
+    private var overtaken: ContinuousClock.Instant?
 
     init(width: Int) { self.width = width }
 
@@ -28,6 +31,7 @@ struct FairQueue {
         let entry: Entry = Entry(ticket: ticket, consumer: consumer, since: now)
         forgetSlowRequests(at: now)
         if waiting[consumer] == nil, working.count < width || mayExceedWidth(consumer) {
+            if !waiting.isEmpty { overtaken = now }
             working.append(entry)
             return true
         }
@@ -48,8 +52,10 @@ struct FairQueue {
     /// A waiting request that starts now; nil if none may.
     mutating func next(at now: ContinuousClock.Instant) -> UInt64? {
         forgetSlowRequests(at: now)
+        let isYielding: Bool = overtaken.map { now - $0 < Self.patience } ?? false
+        let places: Int = isYielding ? max(1, width / 2) : width
         let ready: [Consumer: ContinuousClock.Instant] = served.filter {
-            working.count < width || now - $0.value >= Self.patience && mayExceedWidth($0.key)
+            working.count < places || now - $0.value >= Self.patience && mayExceedWidth($0.key)
         }
         let first: Consumer? = ready.min {
             (count(of: $0.key), $0.value) < (count(of: $1.key), $1.value)

@@ -54,13 +54,18 @@ import Testing
         var queue = FairQueue(width: 2)
         let now = ContinuousClock.now
         #expect((1...100).filter { queue.add($0, of: ann, at: now) } == [1, 2])
-        #expect([101, 102].map { queue.add($0, of: bob, at: now) } == [true, false])
+        let later = now + .milliseconds(1)
+        #expect([101, 102].map { queue.add($0, of: bob, at: later) } == [true, false])
         queue.remove(1, of: ann)
-        #expect(queue.next(at: now) == nil)
+        #expect(queue.next(at: later) == nil)
+        // Backlogs now leave half of the width free.
         queue.remove(101, of: bob)
-        #expect([queue.next(at: now), queue.next(at: now)] == [102, nil])
-        // Slow requests stop counting.
-        #expect(queue.next(at: now + .seconds(1)) == 3)
+        #expect(queue.next(at: later) == nil)
+        queue.remove(2, of: ann)
+        #expect([queue.next(at: later), queue.next(at: later)] == [3, nil])
+        // Slow requests stop counting, and the whole width is back.
+        let last = now + .seconds(2)
+        #expect(Set([queue.next(at: last), queue.next(at: last)]) == [4, 102])
     }
 
     @Test func `visitors together stay within the width, and take turns`() {

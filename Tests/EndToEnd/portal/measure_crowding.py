@@ -64,6 +64,8 @@ def attacks(site, paths, signer):
 
 
 def attack(kinds, seconds, results):
+    # Real attackers would bring their own processors.
+    os.nice(19)
     end, statuses = time.monotonic() + seconds, collections.Counter()
 
     def repeat(send):
