@@ -1,10 +1,12 @@
 """One account or visitor uses up its share, and the others notice nothing."""
 
+import contextlib
 import json
 import os
 import pathlib
 import re
 import socket
+import sqlite3
 
 from harness.document_author import DocumentAuthor
 from harness.page_text import words
@@ -130,6 +132,17 @@ class ShareTests(PortalNetwork):
         self.assertTrue(self.stored(b"PASSPORT-TWO"))
         admitted.ask("POST", case[0], {"do": "document-withdraw", "document": case[1], "sure": "yes"})
         poll("the papers are erased", lambda: not self.stored(b"PASSPORT-TWO"))
+
+    def test_papers_of_an_earlier_release_do_not_stop_a_withdrawal(self):
+        earlier = self.apply("earlier", [("earlier.pdf", b"%PDF-1.7 EARLIER")], address=31)
+        leaving = self.apply("leaving", [("id.pdf", b"%PDF-1.7 LEAVING")], address=31)
+        path = pathlib.Path(self.config).parent / "portal/portal.sqlite"
+        with contextlib.closing(sqlite3.connect(path, timeout=60)) as file, file:
+            changed = file.execute("UPDATE application_file SET file = NULL, bytes = x'00' WHERE name = 'earlier.pdf'")
+            self.assertEqual(changed.rowcount, 1)
+        for person in leaving, earlier:
+            self.assertEqual(person.ask("POST", "/my/leave", {"again": "yes"})[0], 303)
+        self.assertFalse(self.stored(b"%PDF-1.7 LEAVING"))
 
     def test_no_field_of_a_document_starts_a_line_of_a_terminal(self):
         author, _ = self.author("developer")
