@@ -22,8 +22,9 @@ package struct Mailer: Sendable {
         let (status, complaint) = try await withTimeLimit(
             .seconds(60), else: "the mail program was stopped: it took over a minute"
         ) {
+            // msmtp does not take the envelope's sender from the message.
             let result = try await Subprocess.run(
-                .path(FilePath(program)), arguments: ["-t", "-i"],
+                .path(FilePath(program)), arguments: ["-t", "-i", "-f", message.sender],
                 platformOptions: .endingWithChildren, input: input, output: .discarded,
                 error: .string(limit: 65_536))
             return (result.terminationStatus, result.standardError)

@@ -13,6 +13,9 @@ from harness.settings import DREC
 class Network:
     """A local network in a directory of its own."""
 
+    #: Added to the node's environment.
+    variables = {}
+
     def __init__(self, directory, *founding):
         self.directory = directory
         self.process = None
@@ -34,7 +37,8 @@ class Network:
     def start(self, *command):
         command = command or ("network", "up", self.directory, "--log-level", "warning")
         self.log = open(os.path.join(self.directory, "log"), "ab")
-        self.process = processes.start([DREC, *command], stdout=self.log, stderr=self.log)
+        self.process = processes.start([DREC, *command], stdout=self.log, stderr=self.log,
+                                       env=os.environ | self.variables)
         poll(lambda: "the node is ready: " + self.text("log"), self.is_ready)
 
     def is_ready(self):

@@ -25,7 +25,8 @@ class NotifyingNetwork(PortalNetwork):
     def mail_program(cls):
         cls.mail = MailServer()
         cls.addClassCleanup(cls.mail.controller.stop)
-        return cls.mail.program(cls.path("mail"))
+        cls.network.variables = {"HOME": str(cls.mail.home)}
+        return shutil.which("msmtp")
 
     def confirm_address(self, address, client=None):
         code = self.mail.wait(address).get_content().split("code=")[1].strip()
