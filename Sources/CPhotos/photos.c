@@ -28,6 +28,42 @@ static int orientation_of(const unsigned char *jpeg, size_t length) {
     return value >= 1 && value <= 8 ? value : 1;
 }
 
+// Some Samsung cameras write a wrong range of coefficients into the header of a sequential scan,
+// where only one range is possible. The library reports only its first warning, so tolerating this
+// one would hide a truncation.
+static void repair_scan_header(unsigned char *jpeg, size_t length) {
+    enum { baseline_frame = 0xC0, extended_frame = 0xC1, scan = 0xDA, fill = 0xFF };
+    static const unsigned char all_coefficients[] = {0, 63, 0};
+    int is_sequential = 0;
+    size_t offset = 2;
+    while (offset + 4 <= length && jpeg[offset] == fill) {
+        int marker = jpeg[offset + 1];
+        if (marker == fill) {
+            offset++;
+            continue;
+        }
+        size_t size = (size_t)jpeg[offset + 2] << 8 | jpeg[offset + 3];
+        offset += 2 + size;
+        if (marker == baseline_frame || marker == extended_frame) is_sequential = 1;
+        if (marker != scan) continue;
+        if (is_sequential && size >= 8 && offset <= length) {
+            memcpy(jpeg + offset - sizeof all_coefficients, all_coefficients, sizeof all_coefficients);
+        }
+        return;
+    }
+}
+
+// Whether the library's first complaint is about unused bytes just before the end of the image.
+static int is_only_padded(tjhandle codec) {
+    return strstr(tjGetErrorStr2(codec), "extraneous bytes before marker 0xd9") != NULL;
+}
+
+static int decompress(tjhandle codec, const unsigned char *jpeg, size_t length, Image *image, int flags) {
+    return tjDecompress2(
+        codec, jpeg, length, image->pixels, image->width, 0, image->height, TJPF_RGB,
+        flags | TJFLAG_LIMITSCANS);
+}
+
 // Decodes at the smallest of the library's scales that still has `side` pixels.
 static int decode(tjhandle codec, const unsigned char *jpeg, size_t length, int side, Image *image) {
     int width = 0, height = 0, sampling, colours, count;
@@ -45,10 +81,12 @@ static int decode(tjhandle codec, const unsigned char *jpeg, size_t length, int 
         }
     }
     image->pixels = calloc((size_t)image->width * image->height, 3);
-    int flags = TJFLAG_STOPONWARNING | TJFLAG_LIMITSCANS;
-    int failed = !image->pixels
-        || tjDecompress2(
-            codec, jpeg, length, image->pixels, image->width, 0, image->height, TJPF_RGB, flags);
+    if (!image->pixels) return DREC_PHOTO_DAMAGED;
+    int failed = decompress(codec, jpeg, length, image, TJFLAG_STOPONWARNING);
+    if (failed && is_only_padded(codec)) {
+        // A progressive image has no pixels yet when the warning stops the library.
+        failed = decompress(codec, jpeg, length, image, 0) && !is_only_padded(codec);
+    }
     return failed ? DREC_PHOTO_DAMAGED : DREC_PHOTO_OK;
 }
 
@@ -110,7 +148,14 @@ int drec_photo_reencode(
     tjhandle codec = tjInitDecompress();
     if (!codec) return DREC_PHOTO_DAMAGED;
     Image source = {NULL, 0, 0};
-    int status = decode(codec, jpeg, length, side, &source);
+    int status = DREC_PHOTO_DAMAGED;
+    unsigned char *repaired = length ? malloc(length) : NULL;
+    if (repaired) {
+        memcpy(repaired, jpeg, length);
+        repair_scan_header(repaired, length);
+        status = decode(codec, repaired, length, side, &source);
+        free(repaired);
+    }
     tjDestroy(codec);
     int fits = 0;
     for (; status == DREC_PHOTO_OK && !fits && side >= 200; side = side * 3 / 4) {

@@ -9,6 +9,16 @@ from PIL import ExifTags, Image, ImageChops, ImageOps, ImageStat
 from harness.sales import SalesNetwork, jpeg, noise, pdf
 
 
+def with_wrong_scan_header(photo):
+    """Zeroes the range of coefficients, as some Samsung cameras do."""
+    end = photo.index(b"\xff\xda\x00\x0c") + 14
+    return photo[: end - 3] + bytes(3) + photo[end:]
+
+
+def padded(photo):
+    return photo[:-2] + bytes(64) + photo[-2:]
+
+
 class PhotoTests(SalesNetwork):
     def setUp(self):
         self.devices = self.fleet(self.developer, {self._testMethodName[:40]: "School"})
@@ -71,12 +81,22 @@ class PhotoTests(SalesNetwork):
         self.assertGreater(sizes[1][0], 1_200)
         self.assertAlmostEqual(sizes[1][0] / sizes[1][1], 4 / 3, places=2)
 
+    def test_harmless_faults_of_cameras_change_no_pixel(self):
+        originals = [jpeg(noise()), jpeg(noise()), jpeg(noise()), jpeg(noise(), progressive=True)]
+        faults = [with_wrong_scan_header, padded, lambda photo: padded(with_wrong_scan_header(photo)), padded]
+        page, expected = self.published(*originals)
+        self.drec("document", "withdraw", page, *self.developer)
+        _, found = self.published(*(fault(photo) for fault, photo in zip(faults, originals, strict=True)))
+        self.assertEqual(found, expected)
+
     def test_an_unusable_photo_is_named_with_its_format_or_limit(self):
         good = jpeg(noise())
         for content, says in (
             (b"\0\0\0\x18ftypheic\0\0\0\0mif1heic", "HEIC"),
             (b'<?xml version="1.0"?><svg></svg>', "SVG"),
             (good[: len(good) // 2], "incomplete"),
+            (with_wrong_scan_header(good)[: len(good) // 2], "incomplete"),
+            (padded(good[: len(good) // 2] + b"\xff\xd9"), "incomplete"),
             (b"", "not a JPEG"),
             (jpeg(noise().convert("CMYK")), "CMYK"),
             (jpeg(Image.new("L", (8_200, 8_200))), "65 megapixels"),
