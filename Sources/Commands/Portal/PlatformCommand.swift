@@ -34,6 +34,11 @@ struct PlatformCommand: AsyncParsableCommand {
         @Flag(help: "Register devices that look implausible or like others.") var acceptDoubts:
             Bool = false
         @Flag(help: "Skip rows whose device is not in devices.csv.") var skipUnknown: Bool = false
+        @Option(
+            help: """
+                If the files disagree, what counts as certified: the energy in issued.csv, or also \
+                the readings that reads.csv marks.
+                """) var certified: CertifiedEvidence?
 
         func run() async throws {
             let configuration: NodeConfiguration = try NodeConfiguration.load(
@@ -50,7 +55,11 @@ struct PlatformCommand: AsyncParsableCommand {
                 path: given.path)
             let export: PlatformExport = try await PlatformExport(
                 folder: folder, home: signer.client.get(.account(signer.account)).country,
-                skipsUnknown: skipUnknown, at: context.client.clock.now)
+                skipsUnknown: skipUnknown, evidence: certified, at: context.client.clock.now)
+            for device in export.devices {
+                guard let reason = device.disagreement else { continue }
+                Output.note("warning: device \(device.id), \(device.name.singleLine): \(reason)")
+            }
             let files: String = PortalFiles.folder(configuration.data)
             let lock: FileLock = try await FileLock(
                 waitingFor: "\(files)/platform.lock", note: { Output.note($0) })
@@ -81,3 +90,5 @@ struct PlatformCommand: AsyncParsableCommand {
         }
     }
 }
+
+extension CertifiedEvidence: ExpressibleByArgument {}

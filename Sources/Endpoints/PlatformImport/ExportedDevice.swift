@@ -26,12 +26,27 @@ package struct ExportedDevice: Sendable {
     var ends: [Timestamp] = []
     /// The issued periods, joined where they touch.
     private var issued: [ClosedRange<UInt64>] = []
+    private var lastIssuedStart: Timestamp?
+    private var firstConflict: String?
+    /// One revision of the platform marks every delta as certified when it arrives.
+    private let trustsMarks: Bool
     /// In 10⁻⁹ Wh.
     private(set) var certified: UInt128 = 0
 
     package var id: UInt64 { former.id }
 
-    init(_ fields: PlatformFields, id: UInt64) throws {
+    var hasIssuedRows: Bool { !issued.isEmpty }
+
+    /// The reason why its readings do not confirm its issued rows; nil if they do.
+    package var disagreement: String? {
+        if let firstConflict { return firstConflict }
+        guard let lastIssuedStart else { return nil }
+        if let lastEnd, lastEnd > lastIssuedStart { return nil }
+        return "energy from \(lastIssuedStart) on is issued, but its readings are missing"
+    }
+
+    init(_ fields: PlatformFields, id: UInt64, trustsMarks: Bool) throws {
+        self.trustsMarks = trustsMarks
         var fields: PlatformFields = fields
         var uuid: String? = fields["internalexternalId"]
         guard uuid.map({ UUID(uuidString: $0) != nil }) ?? true else {
@@ -54,6 +69,7 @@ package struct ExportedDevice: Sendable {
     mutating func noteIssued(_ energy: NanoWattHours, from start: Timestamp, to end: Timestamp) {
         var first: UInt64 = min(start, end).rawValue
         var last: UInt64 = max(start, end).rawValue
+        if energy.rawValue > 0 { lastIssuedStart = max(lastIssuedStart ?? start, start) }
         // The platform starts a period one second after the end of the one before.
         issued.removeAll { other in
             guard other.lowerBound <= last + 1, first <= other.upperBound + 1 else { return false }
@@ -72,7 +88,10 @@ package struct ExportedDevice: Sendable {
         let energy: NanoWattHours = try fields.energy("value")
         if fields["startDate"] != nil { _ = try fields.time("startDate") }
         if end <= now { lastEnd = max(lastEnd ?? end, end) }
-        guard try fields.flag("certified") else { return }
+        if firstConflict == nil, let reason = try conflict(in: fields, energy, until: end) {
+            firstConflict = "the reading on line \(fields.line) \(reason)"
+        }
+        guard try fields.flag("certified"), trustsMarks else { return }
         boundary = max(boundary ?? end, try fields.time("endDate", roundingUp: true))
         if !wasIssued(end) { certified += energy.rawValue }
     }
@@ -81,7 +100,8 @@ package struct ExportedDevice: Sendable {
         let end: Timestamp = try fields.time("endDate")
         let boundary: Timestamp = boundary ?? Timestamp(0)
         guard end > boundary else {
-            return try fields.flag("certified") || wasIssued(end) ? .certified : .forfeited
+            let isMarked: Bool = try fields.flag("certified") && trustsMarks
+            return isMarked || wasIssued(end) ? .certified : .forfeited
         }
         var start: Timestamp
         if fields["startDate"] != nil {
@@ -95,6 +115,17 @@ package struct ExportedDevice: Sendable {
         }
         guard start >= boundary else { return .refused("It crosses the boundary, \(boundary).") }
         return start < end ? .window(start..<end) : .refused("It does not end after its start.")
+    }
+
+    private func conflict(in fields: PlatformFields, _ energy: NanoWattHours, until end: Timestamp)
+        throws -> String?
+    {
+        guard fields["certified"] != nil else { return "does not say whether it is certified" }
+        if try fields.flag("certified") {
+            return wasIssued(end) ? nil : "is marked as certified, but no issued row covers it"
+        }
+        return energy.rawValue > 0 && wasIssued(end)
+            ? "is issued, but not marked as certified" : nil
     }
 
     private func wasIssued(_ end: Timestamp) -> Bool {

@@ -19,6 +19,7 @@ package struct PlatformExport {
     }
 
     private static let deviceLimit: Int = 1_000_000
+    private static let exampleLimit: Int = 3
     private static let suffixes: [String] = ["csv", "xlsx", "csv.gz", "tsv"]
 
     private let folder: String
@@ -30,14 +31,19 @@ package struct PlatformExport {
     /// Indices of devices by external id, serial number and UUID.
     private var names: [ExternalID: [Int]] = [:]
 
-    /// - Parameter home: the country of organizations that have none.
-    package init(folder: String, home: CountryCode, skipsUnknown: Bool, at now: Timestamp)
+    /// - Parameters:
+    ///   - home: the country of organizations that have none.
+    ///   - evidence: nil if the files must confirm each other.
+    package init(
+        folder: String, home: CountryCode, skipsUnknown: Bool, evidence: CertifiedEvidence?,
+        at now: Timestamp
+    )
         async throws
     {
         self.folder = folder
         self.skipsUnknown = skipsUnknown
         try await readOrganizations(home: home)
-        try await readDevices()
+        try await readDevices(trustingMarks: evidence != .issued)
         let start = "certificate_issuance_startdate"
         let end = "certificate_issuance_enddate"
         try await Self.rows(
@@ -61,6 +67,7 @@ package struct PlatformExport {
             try devices[index].noteReading(row, at: now)
             if row["startDate"] == nil { withoutStart.insert(index) }
         }
+        if evidence == nil { try requireAgreement() }
         guard !withoutStart.isEmpty else { return }
         try await Self.readings(in: folder) { row in
             guard let index = try device(of: row), withoutStart.contains(index) else { return }
@@ -74,6 +81,29 @@ package struct PlatformExport {
         try await Self.readings(in: folder) { row in
             if let index = try device(of: row) { try await body(row, index) }
         }
+    }
+
+    /// One disagreement casts doubt on all devices: a reservation is missing, or the marks cannot
+    /// reveal that one is.
+    private func requireAgreement() throws {
+        var doubts: [String] = devices.compactMap { device in
+            device.disagreement.map { "Device \(device.id), \(device.name.singleLine): \($0)." }
+        }
+        // The platform answers a request without permission as if there were no certificates.
+        if !devices.isEmpty, !devices.contains(where: \.hasIssuedRows) {
+            doubts.insert("No device has a row in issued.csv.", at: 0)
+        }
+        guard !doubts.isEmpty else { return }
+        var shown: [String] = Array(doubts.prefix(Self.exampleLimit))
+        if doubts.count > shown.count { shown.append("And \(doubts.count - shown.count) more.") }
+        throw ClientFailure.failed(
+            """
+            the files do not establish what the platform has certified. \
+            \(shown.joined(separator: " ")) Get issued.csv for every reservation from its buyer or \
+            the platform's operator, and export readings until a page is empty. If the operator \
+            confirms that issued.csv is complete, give --certified issued. If only both files \
+            together are, give --certified either, which forfeits wrongly marked energy.
+            """)
     }
 
     private mutating func readOrganizations(home: CountryCode) async throws {
@@ -94,7 +124,7 @@ package struct PlatformExport {
         }
     }
 
-    private mutating func readDevices() async throws {
+    private mutating func readDevices(trustingMarks: Bool) async throws {
         let owners: Set<UInt64> = Set(organizations.map(\.id))
         var ids: Set<UInt64> = []
         try await Self.rows(
@@ -107,7 +137,8 @@ package struct PlatformExport {
             guard devices.count < Self.deviceLimit else {
                 throw row.problem("id", "one import takes \(Self.deviceLimit) devices")
             }
-            let device: ExportedDevice = try ExportedDevice(row, id: Self.id(of: row, &ids))
+            let device: ExportedDevice = try ExportedDevice(
+                row, id: Self.id(of: row, &ids), trustsMarks: trustingMarks)
             guard owners.contains(device.organization) else {
                 throw row.problem(
                     "organizationId", "\(device.organization) is not among the organizations")
@@ -177,8 +208,8 @@ package struct PlatformExport {
     {
         try await rows(
             of: "reads", in: folder,
-            ["externalId", "value", "unit", "startDate", "endDate", "certified"],
-            ["type", "organizationId"], body)
+            ["externalId", "value", "unit", "startDate", "endDate"],
+            ["certified", "type", "organizationId"], body)
     }
 
     private static func rows(

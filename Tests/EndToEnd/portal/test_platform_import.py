@@ -47,11 +47,12 @@ class PlatformImport(PortalNetwork):
         super().setUpClass()
         cls.api = Platform(cls.port, cls().member("agent", cls.aggregator).token())
 
-    def command(self, files):
+    def command(self, files, certified="either"):
         folder = processes.folder("drec export ")
         for name, text in files.items():
             self.write(os.path.join(folder, f"{name}.csv"), text)
-        return ["platform", "import", folder, "--config", self.config, *self.aggregator]
+        choice = ["--certified", certified] if certified else []
+        return ["platform", "import", folder, "--config", self.config, *choice, *self.aggregator]
 
     def entries(self):
         return json.loads(self.network.get("/v1/status")[1])["logSize"]
@@ -151,6 +152,37 @@ class PlatformImport(PortalNetwork):
         del files["issued"]
         self.drec(*self.command(files), "--yes", code=FAILED, says="issued.csv is missing")
         self.assertEqual(self.entries(), before)
+
+    def marked(self, *marks):
+        """An export with a reading of 20 kWh for each mark, from day 0 on. Only day 1 is issued."""
+        rows = [f"roof,20,kWh,{day(index)},{day(index + 1)},{mark}\n" for index, mark in enumerate(marks)]
+        return export(50) | {"reads": "externalId,value,unit,startDate,endDate,certified\n" + "".join(rows)}
+
+    def test_what_was_certified_is_never_guessed(self):
+        before = self.entries()
+        unmarked = self.marked("false", "false", "false")
+        for files, says in (
+            (self.marked("false", "true", "true"), "line 4 is marked as certified, but no issued row"),
+            (self.marked("true", "true", "false"), "line 2 is marked as certified, but no issued row"),
+            (unmarked, "line 3 is issued, but not marked"),
+            (self.marked("false", "true", ""), "line 4 does not say"),
+            (unmarked | {"reads": unmarked["reads"].replace("certified", "other")}, "line 2 does not say"),
+            (self.marked("false"), "its readings are missing"),
+            (unmarked | {"issued": unmarked["issued"].splitlines()[0]}, "No device has a row in issued.csv"),
+        ):
+            self.drec(*self.command(files, None), "--yes", code=FAILED, says=(says, "--certified issued"))
+        self.assertEqual(self.entries(), before)
+
+    def test_the_boundary_follows_files_that_agree_or_the_users_choice(self):
+        for mark, choice, boundary, energy in (
+            ("false", None, "2024-06-03", [20_000, 20_000, 0, 20_000]),
+            ("true", "issued", "2024-06-03", [20_000, 20_000, 0, 20_000]),
+            ("true", "either", "2024-06-04", [60_000, 0, 0, 0]),
+        ):
+            result = self.drec(*self.command(self.marked(mark, "true", mark), choice), "--dry-run", "--json")
+            (device,) = [row for row in map(json.loads, result.stdout.splitlines()) if row["status"] == "device"]
+            self.assertEqual((device["countsFrom"][:10], [device[name] for name in ENERGY]), (boundary, energy))
+            self.assertEqual("warning: device 50, roof" in result.stderr, choice is not None)
 
     def test_files_from_a_spreadsheet_give_the_same_preview(self):
         files = export(20)
