@@ -6,13 +6,13 @@ package typealias AddressLookup =
     @Sendable (_ host: String, _ port: Int) async throws -> [SocketAddress]
 
 extension HostAddresses {
-    /// Resolves a host once, and returns the address to connect to.
+    /// Resolves a host once, and returns its addresses, of which there is at least one.
     ///
     /// - Throws: ``AddressError``.
     package static func checked(
         _ host: String, port: Int, allowsPrivate: Bool, within limit: Duration,
         lookUp: @escaping AddressLookup = find
-    ) async throws -> String {
+    ) async throws -> [String] {
         let found: [SocketAddress] = try await withThrowingTaskGroup(of: [SocketAddress].self) {
             group in
             group.addTask { try await lookUp(host, port) }
@@ -23,12 +23,13 @@ extension HostAddresses {
             defer { group.cancelAll() }
             return try await group.next() ?? []
         }
-        guard let first: String = found.first?.ipAddress else { throw AddressError.noAddress }
+        let addresses: [String] = found.compactMap(\.ipAddress)
+        guard !addresses.isEmpty else { throw AddressError.noAddress }
         // One of several may not hide behind the others.
         guard allowsPrivate || found.allSatisfy({ PublicAddress.isPublic($0) }) else {
             throw AddressError.privateAddress
         }
-        return first
+        return addresses
     }
 }
 

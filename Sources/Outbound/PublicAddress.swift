@@ -10,10 +10,15 @@ enum PublicAddress {
         let octets = address.octets
         return switch octets.count {
         case 4: isPublic(v4: octets.reduce(0) { $0 << 8 | UInt32($1) })
+        case 16 where octets.starts(with: nat64Prefix):
+            isPublic(v4: octets.suffix(4).reduce(0) { $0 << 8 | UInt32($1) })
         case 16: isPublic(v6: octets)
         default: false
         }
     }
+
+    /// `64:ff9b::/96`, under which a network with only IPv6 reaches the embedded IPv4 address.
+    private static let nat64Prefix: [UInt8] = [0, 0x64, 0xff, 0x9b, 0, 0, 0, 0, 0, 0, 0, 0]
 
     /// Blocks of IPv4 that are for something else: the first address and the length of the prefix.
     private static let special: [(first: UInt32, bits: UInt32)] = [

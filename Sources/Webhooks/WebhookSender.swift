@@ -86,8 +86,10 @@ package actor HTTPWebhookSender: WebhookSender {
             return open.client
         }
         await close()
-        let address = try await HTTPWebhookSender.address(
+        let addresses: [String] = try await HTTPWebhookSender.addresses(
             of: target, limits: limits, lookUp: lookUp)
+        let address: String = try await HostAddresses.reachable(
+            among: addresses, port: target.url.port)
         let configuration = HTTPClient.Configuration(
             pinning: target.url.host, to: address, connectSeconds: Int(limits.answerSeconds))
         let client = HTTPClient(
@@ -96,13 +98,13 @@ package actor HTTPWebhookSender: WebhookSender {
         return client
     }
 
-    /// The address that messages to a target go to now.
+    /// The addresses that messages to a target may go to now.
     ///
     /// - Throws: `AddressError`.
-    package static func address(
+    package static func addresses(
         of target: WebhookTarget, limits: WebhookLimits = WebhookLimits(),
         lookUp: @escaping AddressLookup = HostAddresses.find
-    ) async throws -> String {
+    ) async throws -> [String] {
         try await HostAddresses.checked(
             target.url.host, port: target.url.port, allowsPrivate: target.allowsPrivate,
             within: .seconds(limits.answerSeconds), lookUp: lookUp)

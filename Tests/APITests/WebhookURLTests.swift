@@ -83,6 +83,33 @@ import Webhooks
         }
     }
 
+    @Test(arguments: [
+        ("64:ff9b::808:808", true), ("64:ff9b::a00:1", false), ("64:ff9b:1::808:808", false),
+    ])
+    func `a NAT64 address counts as the address in it`(address: String, isPublic: Bool) async {
+        // Checking connects to nothing.
+        let found: [String]? = try? await HostAddresses.checked(
+            "target.invalid", port: 443, allowsPrivate: false, within: .seconds(3_600)
+        ) { _, port in [try SocketAddress(ipAddress: address, port: port)] }
+        #expect((found != nil) == isPublic)
+    }
+
+    @Test func `an unreachable address is passed over`() async throws {
+        try await serving { _ in
+        } _: { port in
+            let url: String = "http://target.invalid:\(port)/v1/dry-run"
+            let sender: HTTPWebhookSender = HTTPWebhookSender(
+                try target(url, allowsPrivate: true), limits: patientLimits
+            ) { _, port in
+                try ["127.0.0.213", "127.0.0.1"].map {
+                    try SocketAddress(ipAddress: $0, port: port)
+                }
+            }
+            #expect(try await sender.send(post) == 400)
+            await sender.close()
+        }
+    }
+
     @Test func `a name is looked up for each connection, and what it stands for then counts`()
         async throws
     {

@@ -17,7 +17,7 @@ struct PortalWebhookTransport: WebhookTransport {
     }
 
     func permittedURL(_ text: String) async -> String? {
-        guard let target = target(text), (try? await HTTPWebhookSender.address(of: target)) != nil
+        guard let target = target(text), (try? await HTTPWebhookSender.addresses(of: target)) != nil
         else { return nil }
         return target.url.text
     }

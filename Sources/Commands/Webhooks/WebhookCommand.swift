@@ -130,7 +130,7 @@ extension NodeCommand.Webhook {
         ///   nothing now may do so later.
         private static func requireReach(of target: WebhookTarget) async throws {
             do {
-                _ = try await HTTPWebhookSender.address(of: target)
+                _ = try await HTTPWebhookSender.addresses(of: target)
             } catch AddressError.privateAddress {
                 throw ClientFailure.failed(
                     "nothing is ever sent to \(target.url.text): "

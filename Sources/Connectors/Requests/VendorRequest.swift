@@ -72,9 +72,10 @@ struct VendorRequest: Sendable {
     private func exchange(with region: Connector.Region, network: Connector.Network) async throws
         -> VendorResponse
     {
-        let address: String = try await HostAddresses.checked(
+        let addresses: [String] = try await HostAddresses.checked(
             region.hostName, port: region.port, allowsPrivate: network.allowsPrivate,
             within: .seconds(network.timeoutSeconds))
+        let address: String = try await HostAddresses.reachable(among: addresses, port: region.port)
         var configuration: HTTPClient.Configuration = .init(
             pinning: region.hostName, to: address, connectSeconds: network.timeoutSeconds)
         configuration.decompression = .enabled(limit: .size(Self.responseByteLimit))
