@@ -135,8 +135,10 @@ extension EACCommand {
             of energy: EnergyShares, _ names: DeviceNames?, _ client: NodeClient
         ) async throws -> [DeviceID: RegistryFiles.Device] {
             var names = names
-            return try await client.devices(energy.shares.map(\.device)).mapValues {
-                RegistryFiles.Device(name: names?.name(of: $0) ?? "\($0.id)", facts: $0)
+            return try await client.devices(energy.shares.map(\.device)).mapValues { device in
+                let own: DeviceNames.Entry? = names?.entry(for: device)
+                return RegistryFiles.Device(
+                    name: own?.name.text ?? "\(device.id)", serial: own?.serial, facts: device)
             }
         }
 
@@ -193,10 +195,12 @@ struct RegistryCode: ExpressibleByArgument, CustomStringConvertible {
     }
 }
 
-/// An owner's own ids of devices, which the chain knows by their hashes.
+/// An owner's own ids and serial numbers of devices, which the chain knows by their hashes.
 struct DeviceNames {
-    private var names: [ExternalID] = []
-    private var byHash: [AccountID: [Digest: String]] = [:]
+    typealias Entry = (name: ExternalID, serial: String?)
+
+    private var names: [Entry] = []
+    private var byHash: [AccountID: [Digest: Entry]] = [:]
 
     /// - Throws: where a row of the table cannot be read.
     init(_ path: String) throws {
@@ -204,7 +208,7 @@ struct DeviceNames {
         while let batch = try rows.nextBatch() {
             for row in batch {
                 switch row {
-                case .success(let row): names.append(row.externalID)
+                case .success(let row): names.append((row.externalID, row.meterSerial))
                 case .failure(let problem):
                     throw ClientFailure.failed("\(path), line \(problem.line): \(problem)")
                 }
@@ -212,11 +216,11 @@ struct DeviceNames {
         }
     }
 
-    mutating func name(of device: V1.Device) -> String? {
+    mutating func entry(for device: V1.Device) -> Entry? {
         let owner = device.owner
         if byHash[owner] == nil {
             byHash[owner] = Dictionary(
-                names.map { (DeviceNaming.hash(of: $0, owner: owner), $0.text) },
+                names.map { (DeviceNaming.hash(of: $0.name, owner: owner), $0) },
                 uniquingKeysWith: { first, _ in first })
         }
         return device.externalIdHash.flatMap { byHash[owner]?[$0] }

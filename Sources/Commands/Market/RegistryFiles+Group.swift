@@ -27,9 +27,10 @@ extension RegistryFiles {
         }
         let facts: V1.Device = device.facts
         let name: String = SpreadsheetCell.guarded(device.name)
+        let serial: String = SpreadsheetCell.guarded(device.serial ?? device.name)
         let isDomestic: Bool = facts.offTaker == .residential || facts.kind == .solarHomeSystem
         return [
-            "InverterID": name, "Inverter Brand Name": "", "Installation Name": name,
+            "InverterID": serial, "Inverter Brand Name": "", "Installation Name": name,
             "Issuer Organisation": "", "Fuel Code": SpreadsheetCell.guarded(facts.fuelCode),
             "Technology Code": SpreadsheetCell.guarded(facts.typeCode),
             "Capacity": facts.capacityWatts.thousandth,

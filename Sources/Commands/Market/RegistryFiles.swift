@@ -8,6 +8,7 @@ struct RegistryFiles {
     struct Device {
         /// The owner's own name of it, else its id here.
         let name: String
+        let serial: String?
         let facts: V1.Device
     }
 

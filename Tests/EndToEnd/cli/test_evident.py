@@ -26,8 +26,9 @@ class EvidentTests(PortalNetwork):
             "1,I-REC,International,Evident,,,,false,spot,monthly\n2,OTHER,Other,GATS,,,,false,spot,monthly\n"),
             *self.initiative)
         owner, keys = self.register("developer")
-        owned = self.write("owned.csv", "externalId,latitude,longitude,country,capacity,commissioningDate,offTaker\n"
-                           "-north,-0.15,36.96,KEN,200.5,2021-01-15,School\nsouth,1,37,KEN,210,2021-01-15,School\n")
+        owned = self.write("owned.csv", "externalId,latitude,longitude,country,capacity,commissioningDate,offTaker,"
+                           "serialNumber\n-north,-0.15,36.96,KEN,200.5,2021-01-15,School,\n"
+                           f"south,1,37,KEN,210,2021-01-15,School,SN-{owner}\n")
         ids = [row["device"] for row in self.rows("device", "import", owned, "--accept-doubts", *keys)["registered"]]
         self.drec("reads", "submit", self.write(
             "reads.csv", f"device,start,end,wh\n-north,{year}-06-28,{year}-07-01,1500001\n"
@@ -39,7 +40,7 @@ class EvidentTests(PortalNetwork):
                                                 "--recipient-account", "A", "--devices", self.path("owned.csv"), *more)
 
     def test_a_group_has_a_row_of_23_cells_for_each_device(self):
-        _, _, ids, eacs = self.fleet()
+        owner, _, ids, eacs = self.fleet()
         folder, result = self.export(eacs, "group")
         header, north, south = table(folder / "group.csv")
         self.assertEqual(",".join(header), GROUP)
@@ -47,6 +48,7 @@ class EvidentTests(PortalNetwork):
             "'-north", "", "'-north", "", "ES100", "200.5", "2021-01-15", "", "", "", "", "KEN", "false", "-0.15",
             "36.96", "", "2023-06-28", "2023-07-03", "1.500001", "",
             f"D-REC device {ids[0]}; capacity in kW; volume in MWh", ""])
+        self.assertEqual(south[:3], [f"SN-{owner}", "", "south"])
         self.assertEqual(south[19], "1.499999")
         self.assertIsNone(result["missingDocuments"])
 
