@@ -80,7 +80,7 @@ struct ClaimCommand: ParsableCommand {
         func run() async throws {
             let folder: ClaimFolder = ClaimFolder(directory: directory)
             let plan: ClaimPlan = try folder.plan()
-            let path: String = URL(fileURLWithPath: directory).standardized.path + ".zip"
+            let path: String = URL(fileURLWithPath: directory).standardizedFileURL.path + ".zip"
             if FileManager.default.fileExists(atPath: path),
                 (try? ReportFiles(ZipReader(path: path, memberLimit: ClaimLimits.members).names))
                     == nil

@@ -3,6 +3,7 @@
 import datetime
 import hashlib
 import json
+import pathlib
 import sys
 import zoneinfo
 
@@ -10,6 +11,7 @@ import verify_report
 from harness import processes
 from harness.claims import COLUMNS, WHOLE_DAY, ClaimNetwork, hours, nairobi, serials
 from harness.running_network import REFUSED
+from harness.settings import DREC
 
 EXAMPLE = ("Nairobi,KEN,2026-06-01T00:00:00Z,2026-06-01T06:00:00Z,0\n"
            + hours("Nairobi,KEN", "2026-06-01T06:00Z", [2000] * 5)
@@ -25,6 +27,22 @@ class ClaimTests(ClaimNetwork):
         self.plant("old", "--commissioned", "2009-03-01", "--off-taker", "Commercial")
         self.generate(f"minigrid,{WHOLE_DAY},5000\nold,{WHOLE_DAY},3000\n")
         return self.school()
+
+    def test_a_report_is_written_beside_its_folder_however_that_is_named(self):
+        self.school()
+        self.claim(nairobi(2000))
+        folder = pathlib.Path(self.directory)
+        report = pathlib.Path(f"{folder}.zip")
+        sibling = folder.with_name("elsewhere")
+        sibling.mkdir()
+        (folder / "inner").mkdir()
+        for start, path in (
+            (sibling, f"../{folder.name}"), (sibling, f"../../{folder.parent.name}/{folder.name}/"),
+            (folder, "."), (folder / "inner", ".."),
+        ):
+            report.unlink()
+            done = processes.run([DREC, "claim", "report", path], cwd=start, env=self.network.environment())
+            self.assertEqual((done.returncode, report.exists()), (0, True), path + done.stderr)
 
     def test_the_worked_example_is_right_to_the_gram(self):
         series = self.example()
