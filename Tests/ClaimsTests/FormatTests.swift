@@ -11,7 +11,7 @@ import Testing
                 == "af33533d1613d85ca8489ce66216ed276813689857091392d95c7c32866a74d7")
         #expect(
             Digest.sha256(ReportTemplate.bytes(of: .second)).hex
-                == "24e1fe4f2582c75856f2539a4d14b4ddbfd1038ac5220eed85c8b756539d48fb")
+                == "e3694e555cc1d7858945b84d48a497a0bddad3f7f9407ce4330c7153fa7b09c3")
     }
 
     @Test(

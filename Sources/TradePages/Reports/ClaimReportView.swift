@@ -242,6 +242,7 @@ struct ClaimReportView {
             tr("The consumption and the emission factors"),
             tr("That the devices’ hosts waived their own claim to the energy"),
             tr("Who approved the devices, and whether they or their owners are suspended"),
+            tr("Deliverability: whether the grid can carry the energy to the sites"),
             tr("Whether RE100, CDP or the GHG Protocol accept these certificates"),
         ]
         if report.currentAt == nil {
