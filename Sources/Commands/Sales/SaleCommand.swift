@@ -47,8 +47,9 @@ struct SaleCommand: AsyncParsableCommand {
         @Argument(help: ArgumentHelp(RequestField.sale.help)) var sale: LogIndex
 
         func run() async throws {
-            signing.node.display(
-                .object(try await signing.withBusiness { try await $0.report(sale) }))
+            let report: CanonicalJSON = .object(
+                try await signing.withBusiness { try await $0.report(sale) })
+            signing.node.answer(report, or: report.withDecimalAmounts().outline())
         }
     }
 

@@ -103,7 +103,7 @@ struct InvoiceView {
                     <b>No electricity is supplied.</b> Each certificate carries the attributes of \
                     1 kWh.
                     """
-                )),
+                ), tr("This document is not a tax invoice.")),
             .prose(invoice.document.fields["taxNote"]), .prose(shown.fields["note"]),
             ThreadView.files(of: shown),
         ]

@@ -131,8 +131,11 @@ extension SaleView {
     }
 
     func invoiceFields(_ form: ProcedureForm) -> HTML {
-        form.required(.invoiceNumber, .address, .bank)
-            + form.optional(.taxRate, .taxNote, .paymentDays)
+        let reason: HTML = tr("At 0 %, give the reason, such as a reverse charge or an exemption.")
+        let terms: HTML = .fields([
+            form.field(.taxRate), form.field(.taxNote, hint: reason), form.field(.paymentDays),
+        ])
+        return form.required(.invoiceNumber, .address, .bank) + terms
             + form.files(tr("Official tax invoice, if any"))
     }
 

@@ -65,6 +65,7 @@ class SaleTests(SalesNetwork):
         _, _, page = self.shop("--minimum-order", "100")
         for options, says in (
             ((100, "--price", "1,000"), "two ways"),
+            ((100, "--price", "350.000", "--currency", "IDR"), "350000"),
             ((100, "--currency", "XYZ"), "currency is unknown"),
             ((100, "--currency", "JPY", "--price", "24.50"), "whole number"),
             ((100, "--price=-5"), "--price"),
@@ -140,6 +141,16 @@ class SaleTests(SalesNetwork):
         in_yen = self.number(*self.order(page, 500, "--currency", "JPY", "--price", "3001"))
         self.drec("sale", "accept", in_yen, *invoice_options(), *seller)
         self.assertEqual(self.earnings(seller), [("Schools", "EUR", "10.05", "10.05"), ("Schools", "JPY", "1501", "0")])
+
+    def test_a_sale_shows_its_prices_amounts_and_tax_as_they_were_entered(self):
+        seller, _, page = self.shop()
+        for currency, price, part, stored in ("CAD", "20.00", "1.50", "2000"), ("JPY", "3001", "150", "3001"):
+            sale = self.number(*self.order(page, 400, "--currency", currency, "--price", price))
+            self.drec("sale", "accept", sale, *invoice_options(), "--tax-rate", "14.98", *seller)
+            self.drec("sale", "receipt", sale, "--amount", part, *seller)
+            self.drec("sale", "show", sale, *self.buyer, says=(
+                f"line.0.price: {price} {currency} per MWh", "taxRate: 14.98 %", f"amount: {part} {currency}"))
+            self.assertEqual(self.show(sale)["documents"][0]["fields"]["line.0.price"], stored)
 
     def test_changed_bank_details_are_pointed_out_even_on_the_next_invoice(self):
         seller, _, page = self.shop()
