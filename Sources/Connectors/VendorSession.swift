@@ -1,5 +1,6 @@
 import Foundation
 package import Intake
+package import Primitives
 
 /// The requests of one account at a vendor. Methods throw ``VendorFailure``; cancellation and the
 /// errors of `beforeRequest` pass through unchanged.
@@ -17,10 +18,7 @@ package struct VendorSession: Sendable {
     ) {
         self.connector = connector
         self.region = region
-        self.answers = connector.fields.reduce(into: [:]) { result, field in
-            result[field.name] =
-                answers[field.name].flatMap { $0.isEmpty ? nil : $0 } ?? field.choices.first
-        }
+        self.answers = connector.withDefaults(answers)
         self.captured = captured
         self.beforeRequest = beforeRequest
     }
@@ -57,7 +55,9 @@ package struct VendorSession: Sendable {
     ///
     /// A site without data has an empty entry. A site that failed has **no entry**, which must not
     /// be taken for days without energy. If all sites fail, this throws.
-    package mutating func energy(of sites: [String], in zone: Zone, on days: ClosedRange<LocalDay>)
+    package mutating func energy(
+        of sites: [String], in zone: Zone, on days: ClosedRange<LocalDay>, at now: Timestamp
+    )
         async throws -> [String: [LocalDay: UInt64]]
     {
         guard sites.count <= connector.sitesPerRequest,
@@ -66,9 +66,18 @@ package struct VendorSession: Sendable {
             throw VendorFailure.invalidResponse(code: "request too large")
         }
         let format: EnergyFormat = connector.energy
-        let body: VendorJSON = try await fetch(
-            format.request, .energy,
-            Placeholders(sites: sites, zone: zone, days: days, isMonth: format.windowDays == nil))
+        var values: Placeholders = Placeholders(
+            sites: sites, zone: zone, days: days, isMonth: format.windowDays == nil)
+        let today: LocalDay = LocalDay(now, in: zone)
+        if days.contains(today), format.request.names.contains("end") {
+            // Deye returns no rows at all if the end is in a month that has not begun.
+            values.times["end"] = now
+            // As dates, today's start and that end would be an empty range.
+            if days.lowerBound == today, let length = format.windowDays, length > 1 {
+                values.times["first"] = today.advanced(by: -1).start(in: zone)
+            }
+        }
+        let body: VendorJSON = try await fetch(format.request, .energy, values)
         return try format.read(body, sites: sites, zone: zone, days: days, answers: answers)
     }
 

@@ -39,11 +39,20 @@ import Testing
             (#""energy": {"unit": "kW"}"#, "/energy/unit: expected a unit"),
             (#""energy": {"value": "/{key}"}"#, "/energy/value: unknown placeholder"),
             (#""energy": {"window": {"days": 367}}"#, "/energy/window/days: expected an integer"),
+            (#""errors": {"quota": [{}]}"#, "/errors/quota/0: expected a pointer"),
+            (#""energy": {"withDischarge": ["a"]}"#, "/energy/withDischarge/0: expected a JSON"),
             ("\n\n,", "invalid JSON in line 3"),
         ])
     func mistakes(change: String, message: String) {
         let problem = #expect(throws: DescriptionProblem.self) { try Sample.connector(change) }
         #expect(problem?.description.prefix(message.count) == message[...])
+    }
+
+    @Test("with their default answers, only SolarEdge may include a battery's discharge")
+    func discharge() {
+        let connectors: [Connector] = ConnectorCatalogue(folder: nil).connectors
+        #expect(
+            connectors.filter { $0.mayIncludeDischarge(answers: [:]) }.map(\.name) == ["solaredge"])
     }
 
     @Test("regions keep their order, and an override replaces all of them")

@@ -31,7 +31,8 @@ import Testing
     func invalid(site: String, answers: [String: String], failure: VendorFailure) async throws {
         var session = try session(answers)
         await #expect(throws: failure) {
-            try await session.energy(of: [site], in: .utc, on: Sample.june...Sample.june)
+            try await session.energy(
+                of: [site], in: .utc, on: Sample.june...Sample.june, at: Sample.june.end(in: .utc))
         }
     }
 

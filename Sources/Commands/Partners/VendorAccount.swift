@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Connectors
+import Foundation
 import Intake
 import Primitives
 
@@ -46,11 +47,12 @@ struct VendorAccount {
     {
         var energy: [LocalDay: UInt64] = [:]
         var next: LocalDay = days.lowerBound
+        let now: Timestamp = Timestamp(UInt64(Date.now.timeIntervalSince1970))
         while next <= days.upperBound {
             let window: ClosedRange<LocalDay> = connector.window(from: next).clamped(to: days)
-            energy.merge(try await session.energy(of: [site], in: zone, on: window)[site] ?? [:]) {
-                $1
-            }
+            let fetched: [String: [LocalDay: UInt64]] = try await session.energy(
+                of: [site], in: zone, on: window, at: now)
+            energy.merge(fetched[site] ?? [:]) { $1 }
             next = window.upperBound.advanced(by: 1)
         }
         return energy

@@ -43,6 +43,18 @@ package struct Connector: Sendable {
     package var sitesPerRequest: Int { energy.batch }
     package var secondsBetween: Double { limits.secondsBetween }
 
+    /// Whether the energy that these answers select may include a battery's discharge.
+    package func mayIncludeDischarge(answers: [String: String]) -> Bool {
+        energy.mayIncludeDischarge(answers: withDefaults(answers))
+    }
+
+    func withDefaults(_ answers: [String: String]) -> [String: String] {
+        fields.reduce(into: [:]) { result, field in
+            result[field.name] =
+                answers[field.name].flatMap { $0.isEmpty ? nil : $0 } ?? field.choices.first
+        }
+    }
+
     /// The daily quota of an account with this many sites, if the vendor has one.
     package func callsPerDay(sites: Int) -> Int? {
         let extra: Int = limits.sitesPerExtraCall.map { (sites + $0 - 1) / $0 } ?? 0

@@ -17,11 +17,16 @@ struct EnergyFormat: Sendable {
     private let day: DayFormat
     private let value: Template
     private let unit: UnitFormat
+    /// The pointers of values that may include a battery's discharge.
+    private let withDischarge: [String]
 
     init(_ value: DescriptionValue, names: Set<String>, choices: Set<String>) throws {
         request = try RequestTemplate(
             value, names: names.union(Template.reserved).subtracting(["page"]),
-            others: ["window", "batch", "rows", "site", "day", "hourly", "value", "scale", "unit"])
+            others: [
+                "window", "batch", "rows", "site", "day", "hourly", "value", "scale", "unit",
+                "withDischarge",
+            ])
         let window: DescriptionValue = value["window"]
         if window.kind == .object {
             try window.allow(["days"])
@@ -50,6 +55,16 @@ struct EnergyFormat: Sendable {
         self.value = try Template(value["value"], names: choices)
         unit = try UnitFormat(
             value["unit"], symbols: ["Wh"], scale: value["scale"].optional?.pointer())
+        let listed: [DescriptionValue] = try value["withDischarge"].optional?.elements() ?? []
+        withDischarge = try listed.map { entry in
+            _ = try entry.pointer()
+            return try entry.text()
+        }
+    }
+
+    func mayIncludeDischarge(answers: [String: String]) -> Bool {
+        let pointer: String? = value.filled { name, _ in answers[name] }
+        return withDischarge.contains { $0 == pointer }
     }
 
     /// Wh by site and day. A site with an invalid row is left out; if all are, this throws.

@@ -2,6 +2,8 @@
 /// as `HTTP 503` or `code 20001`.
 package enum VendorFailure: Error, Equatable, Sendable, CustomStringConvertible {
     case credentials(code: String)
+    /// The login works, but may not make this request.
+    case permission(code: String)
     case quota(retryAfterSeconds: UInt64?)
     /// A network error, a timeout or a server error.
     case unavailable(code: String, retryAfterSeconds: UInt64?)
@@ -13,6 +15,8 @@ package enum VendorFailure: Error, Equatable, Sendable, CustomStringConvertible 
     package var description: String {
         switch self {
         case .credentials(let code): "the credentials were refused (\(code))"
+        case .permission(let code):
+            "the login lacks a permission; check the account's and the plants' API access (\(code))"
         case .quota(let seconds): "the vendor's quota is used up" + Self.advice(seconds)
         case .unavailable(let code, let seconds):
             "the vendor is unavailable (\(code))" + Self.advice(seconds)

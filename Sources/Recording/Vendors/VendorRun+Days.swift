@@ -37,6 +37,7 @@ extension VendorRun {
                     }
                     continue
                 } catch let failure as VendorFailure {
+                    if case .permission = failure { throw Failure(reason: failure.phrase) }
                     var failed: [Site] = batch.sites
                     for index in failed.indices {
                         failed[index].fail(failure.phrase, purpose, at: store.clock.now)
@@ -101,7 +102,7 @@ extension VendorRun {
         let now: Timestamp = store.clock.now
         let energy: [String: [LocalDay: UInt64]] = try await request {
             try await $0.energy(
-                of: batch.sites.map(\.code), in: batch.sites[0].zone, on: batch.days)
+                of: batch.sites.map(\.code), in: batch.sites[0].zone, on: batch.days, at: now)
         }
         var sites: [Site] = batch.sites
         var days: [Int64: [LocalDay: UInt64]] = try await store.days(of: sites, on: batch.days)

@@ -159,6 +159,12 @@ extension VendorFailure {
         switch self {
         case .credentials(let code):
             Phrase("The vendor refused the credentials ({code}).", ["code": code])
+        case .permission(let code):
+            Phrase(
+                """
+                The login lacks a permission ({code}). At the vendor, check that the account and \
+                each plant’s owner allow API access.
+                """, ["code": code])
         case .quota: Phrase("The vendor allows no more requests for now.")
         case .unavailable(let code, _):
             Phrase("The vendor could not be reached ({code}).", ["code": code])

@@ -88,6 +88,7 @@ def test_the_description_in_the_manual_works(folder):
 def test_refusals_are_told_apart_and_a_wrong_password_is_sent_once(vendor, folder):
     account = Account(vendor, folder)
     assert "quota is used up" in account.failure("quota")
+    assert "quota is used up" in account.failure("quota", on="energy")
     assert "site is unknown or forbidden" in account.failure("failing site")
     account.login.write_text(account.login.read_text().replace("secret-", "wrong-"))
     before = account.cloud.count()
@@ -115,6 +116,20 @@ def test_a_bad_response_is_a_failure(fault, message, folder):
     for number in range(100):
         account.cloud.add_site(str(number))
     assert message in account.failure(fault)
+
+
+@pytest.mark.parametrize("vendor", ["deye", "solarman"])
+def test_a_user_name_replaces_the_email_address(vendor, folder):
+    cloud = VendorCloud(vendor)
+    del cloud.credentials["email"]
+    cloud.credentials["username"] = "ada"
+    Account(cloud, folder).works()
+
+
+def test_an_owner_who_withholds_api_access_is_not_taken_for_a_wrong_password(folder):
+    account = Account("huawei", folder)
+    assert "API access (code 20056)" in account.failure("withheld site", on="sites")
+    assert "site is unknown or forbidden" in account.failure("withheld site", on="energy")
 
 
 def test_a_redirect_is_not_followed(folder):

@@ -47,6 +47,7 @@ class ConnectedPortal:
         self.preloaded = build_library("later_clock") + " " + site.environment.get("LD_PRELOAD", "")
         self.clouds = {vendor: VendorCloud(vendor) for vendor in VENDORS}
         for cloud in self.clouds.values():
+            cloud.now = lambda: self.now
             cloud.write_override(self.folder)
 
     @property
@@ -182,9 +183,12 @@ class Source:
         first = "" if days is None else self.portal.ago(days)
         return self.portal.person.upload(table, self.path + "/link", **{"do": "all", "from": first})
 
-    def confirm(self):
+    def send_confirmation(self, **answers):
         shown = dict(fields(self.portal.person.ask("GET", self.path + "/review")[2]))
-        status, _, page = self.post("/review", do="confirm", links=shown["links"], unclaimed="yes")
+        return self.post("/review", do="confirm", links=shown["links"], unclaimed="yes", **answers)
+
+    def confirm(self, **answers):
+        status, _, page = self.send_confirmation(**answers)
         assert status == 303, words(page)
 
     def link(self, days, *sites):

@@ -9,6 +9,7 @@
 """
 
 import dataclasses
+import datetime
 import gzip
 import http.server
 import json
@@ -22,8 +23,8 @@ from harness.vendor_dialects import DIALECTS, Refused, Reply
 
 VENDORS = tuple(DIALECTS)
 REGION = "Test"
-#: Faults that each vendor words in its own way.
-REFUSALS = ("quota", "wrong password", "expired token", "failing site")
+#: Faults that each vendor words in its own way. Only huawei has the last two.
+REFUSALS = ("quota", "wrong password", "expired token", "failing site", "no permission", "withheld site")
 #: "changed unit" needs a vendor that names its unit: solis.
 FAULTS = (*REFUSALS, "retry after", "unavailable", "error page", "empty page", "repeated page", "changed unit",
           "100 MB", "gzip bomb", "slow drip", "cut off", "redirect")
@@ -100,6 +101,7 @@ class VendorCloud:
         self.sites, self.requests, self.faults = {}, [], []
         #: Called with each request before it is answered.
         self.before_reply = lambda request: None
+        self.now = lambda: datetime.datetime.now(datetime.UTC)
         self.valid_tokens, self.issued_tokens = set(), []
         self.lock, self.closed, self._added = threading.RLock(), threading.Event(), 0
         self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)

@@ -147,7 +147,8 @@ class Huawei(Dialect):
         require(request.kind == "login" or request.headers["XSRF-TOKEN"] in self.cloud.valid_tokens, "expired token")
 
     def refusal(self, name):
-        codes = {"quota": 407, "wrong password": 20400, "expired token": 305, "failing site": 401}
+        codes = {"quota": 407, "wrong password": 20400, "expired token": 305, "failing site": 20007,
+                 "no permission": 401, "withheld site": 20056}
         return Reply({"success": False, "failCode": codes.get(name, 20015), "data": None, "message": name})
 
     def login(self, request):
@@ -227,6 +228,12 @@ class Deye(Solarman):
         require(body["granularity"] == 2)
         return days_from(body["startAt"], body["endAt"], 32)[:-1]
 
+    def energy(self, request):
+        today = self.cloud.now().astimezone(ZoneInfo(self.site(request).zone)).date()
+        if date.fromisoformat(request.json["endAt"]).replace(day=1) > today:
+            return {**self.success, "stationDataItems": []}
+        return super().energy(request)
+
 
 class Growatt(Dialect):
     credentials = {"token": "secret-growatt-c55e"}
@@ -277,9 +284,10 @@ class Solis(Dialect):
         require(headers["Authorization"] == f"API {valid['keyId']}:{signature}", "wrong password")
 
     def refusal(self, name):
-        if name == "failing site":
-            return Reply({"success": True, "code": "R0000", "msg": "No authority", "data": None})
-        return Reply({"message": name}, {"quota": 429, "clock": 408, "bad request": 400}.get(name, 403))
+        messages = {"failing site": "No authority", "quota": "No authority too many request 200 times in 1DAYS"}
+        if name in messages:
+            return Reply({"success": True, "code": "R0000", "msg": messages[name], "data": None})
+        return Reply({"message": name}, {"clock": 408, "bad request": 400}.get(name, 403))
 
     def sites(self, request):
         return {**self.success, "data": {"page": {"total": len(self.cloud.sites), "records": [

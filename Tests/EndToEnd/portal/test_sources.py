@@ -58,6 +58,15 @@ class SourceTests(unittest.TestCase):
         self.assertEqual([len(portal.recorded(site.device)) for site in plants.values()], [124] * 3)
         self.assertEqual([portal.clouds[vendor].count("login") for vendor in ("huawei", "deye")], [3, 1])
 
+    def test_the_last_day_of_a_month_raises_no_alarm_at_deye(self):
+        portal, cloud = self.portal, self.portal.clouds["deye"]
+        portal.move_to(portal.ago(-40).replace(day=1) - datetime.timedelta(2))
+        site = portal.plant(cloud, 8)
+        source = self.connect(cloud).link(8, site)
+        self.pass_days(1, site)
+        self.assertIn("Up to date", source.wait())
+        self.assertComplete(site)
+
     def test_a_daily_quota_holds_across_kills_and_the_estimate_comes_true(self):
         self.pass_days(1)
         sites = [self.portal.plant(self.cloud, 50) for _ in range(3)]
