@@ -30,8 +30,14 @@ extension InboxRequest {
         let dropped: Int = try await storage.store(parsed.write, prefix: parsed.prefix)
         let full: String =
             "partial write: too many series: link them, or send only counters dropped=\(dropped)"
-        if let problem = parsed.write.problem { return InboxResponse(.badRequest, problem) }
-        return dropped > 0 ? InboxResponse(.badRequest, full) : InboxResponse(status: .noContent)
+        guard let problem = parsed.write.problem else {
+            // After a refusal, Venus's loader reconnects and loses linked counters' values too.
+            return InboxResponse(status: .noContent, problem: dropped > 0 ? full : nil)
+        }
+        // Grott exits after any refusal, so a wrong time appears only on the inbox's page.
+        return parsed.write.hasInvalidLines
+            ? InboxResponse(.badRequest, problem)
+            : InboxResponse(status: .noContent, problem: problem)
     }
 
     func answerQuery() async throws -> InboxResponse {

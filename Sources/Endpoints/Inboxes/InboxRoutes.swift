@@ -34,7 +34,7 @@ final class InboxRoutes: Sendable {
                 } catch let refusal as InboxResponse {
                     return refusal.response
                 } catch let exceeded as ShareExceeded {
-                    // Telegraf drops its data after any 4xx, even 429.
+                    // Telegraf repeats a write after 503, but drops it after most 4xx statuses.
                     return InboxResponse(.serviceUnavailable, exceeded.description).response
                         .telling(exceeded)
                 } catch let error where FullDisk.isCause(of: error) {
@@ -43,6 +43,9 @@ final class InboxRoutes: Sendable {
             }
         }
         router.get("/ping") { _, _ in InboxResponse(status: .noContent).response }
+        router.get("/health") { _, _ in
+            InboxResponse(status: .ok, json: ["name": "influxdb", "status": "pass"]).response
+        }
         for path in ["/write", "/api/v2/write"] {
             on(.post, path, .counters) { try await $0.write() }
         }

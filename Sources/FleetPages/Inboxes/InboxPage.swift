@@ -11,6 +11,8 @@ import Recording
 
 /// Creates an inbox, shows it, and changes its own settings.
 struct InboxPage: SourcePage {
+    private static let purposesLimit: Int = 500
+
     let visit: Visit
     let connections: ConnectionService
 
@@ -24,6 +26,7 @@ struct InboxPage: SourcePage {
         if kind == .payments {
             let first: Timestamp? = try? Zone.utc.moment(of: values["from"])
             connection.inbox = Inbox(days: Self.days(&form), firstPayment: first?.rawValue ?? 0)
+            connection.inbox?.ignoredPurposes = Self.purposes(&form)
             if first == nil {
                 form.problems["from"] = Phrase("Enter the first day as a date.").localized
             }
@@ -64,6 +67,7 @@ struct InboxPage: SourcePage {
             try await connections.forgetUnlinkedSeries(of: connection.id)
             return .redirect(connection.path)
         case (.payments, "days"): return try await changeDays(of: connection, values)
+        case (.payments, "purposes"): return try await changePurposes(of: connection, values)
         default: return nil
         }
     }
@@ -91,6 +95,27 @@ struct InboxPage: SourcePage {
         return redirect(
             to: connection.path,
             saying: .done(tr("The days apply to payments that are not recorded yet.")))
+    }
+
+    private func changePurposes(of connection: Connection, _ values: FormValues) async throws
+        -> PortalAnswer
+    {
+        var form: FormState = FormState(values: values)
+        let purposes: String = Self.purposes(&form)
+        guard !form.hasProblems else {
+            return try await ConnectionPage(visit: visit, connections: connections).page(
+                "\(connection.id)", form)
+        }
+        try await connections.setIgnoredPurposes(purposes, of: connection.id)
+        return redirect(
+            to: connection.path,
+            saying: .done(tr("The purposes apply to payments that the inbox has not stored yet.")))
+    }
+
+    private static func purposes(_ form: inout FormState) -> String {
+        let values: FormValues = form.values
+        values.checkLengths(["purposes": purposesLimit], &form.problems)
+        return values["purposes"]
     }
 
     private static func days(_ form: inout FormState) -> Int {

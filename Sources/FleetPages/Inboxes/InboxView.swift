@@ -112,11 +112,16 @@ struct InboxView {
         guard shared.mayChange else { return .empty }
         let path: PortalURL = connection.path
         let days: HTML = .folded(
-            tr("Days per payment"), isOpen: shared.form.hasProblems,
+            tr("Days per payment"), isOpen: shared.form.problems["days"] != nil,
             .form(
                 path, tr("Save"),
                 .hidden("do", "days")
                     + shared.form.html([NewInboxView.daysField(connection.inbox?.days)])))
+        let ignored: HTML.FormField = NewInboxView.purposesField(
+            connection.inbox?.ignoredPurposes ?? "")
+        let purposes: HTML = .folded(
+            ignored.label, isOpen: shared.form.problems[ignored.name] != nil,
+            .form(path, tr("Save"), .hidden("do", "purposes") + shared.form.html([ignored])))
         let buttons: [HTML] = [
             .button(tr("Replace the secret"), path, ["do": "secret"]),
             kind == .counters && shared.counts.unlinked > 0
@@ -128,6 +133,7 @@ struct InboxView {
             SenderSettings(kind: kind, address: address, secret: "SECRET").programs)
         return .card(
             tr("Settings"),
-            senders + (kind == .payments ? days : .empty) + .row(buttons.joined(by: .empty)))
+            senders + (kind == .payments ? days + purposes : .empty)
+                + .row(buttons.joined(by: .empty)))
     }
 }

@@ -31,13 +31,20 @@ struct NewInboxView {
             ))
     }
 
+    static func purposesField(_ purposes: String) -> HTML.FormField {
+        .init(
+            "purposes", tr("Purposes that buy no days"), value: purposes,
+            hint: tr("New payments with these purposes are ignored. Separate them by commas."),
+            isRequired: false)
+    }
+
     var page: PortalPage {
         var fields: [HTML.FormField] = [
             .init("name", tr("Name"), hint: tr("It appears in notifications."))
         ]
         if kind == .payments {
             fields += [
-                Self.daysField(nil),
+                Self.daysField(nil), Self.purposesField("Down payment, Access rate payment"),
                 .init(
                     "from", tr("First day"), .input("date"),
                     hint: tr("Earlier payments are ignored.")),

@@ -5,6 +5,18 @@ import Recording
 
 /// The settings to paste into the programs that send to an inbox.
 struct SenderSettings {
+    private struct Program {
+        let name: String
+        var advice: HTML = .empty
+        let texts: [String]
+
+        var html: HTML {
+            let lead: HTML = advice.isEmpty ? .empty : .paragraph(advice)
+            let blocks: [HTML] = texts.map { SenderSettings.block($0) }
+            return .folded(HTML(user: name), lead + blocks.joined(by: .empty))
+        }
+    }
+
     let kind: Inbox.Kind
     /// The portal's URL.
     let address: String
@@ -23,6 +35,7 @@ struct SenderSettings {
                 + Self.block(
                     "Base URL: \(address)\(Inbox.prospectPath)\nAPI tokens: \(secret)")
         }
+        let all: [Program] = [homeAssistant, telegraf, curl, grott, sunGather, venus]
         return .paragraph(
             tr(
                 """
@@ -30,8 +43,7 @@ struct SenderSettings {
                 instead of “drec”.
                 """
             ))
-            + (services + inverterLoggers).map { .folded(HTML(user: $0.name), Self.block($0.text)) }
-            .joined(by: .empty)
+            + all.map(\.html).joined(by: .empty)
     }
 
     private static func block(_ text: String) -> HTML {
@@ -43,36 +55,58 @@ struct SenderSettings {
     private var host: String { URLComponents(string: address)?.host ?? "" }
     private var port: Int { URLComponents(string: address)?.port ?? (scheme == "https" ? 443 : 80) }
 
-    private var services: [(name: String, text: String)] {
-        let homeAssistant: String = """
-            influxdb:
-              host: \(host)
-              port: \(port)
-              ssl: \(scheme == "https")
-              database: drec
-              username: drec
-              password: \(secret)
-              include:
-                entities: [sensor.YOUR_LIFETIME_ENERGY]
+    private var homeAssistant: Program {
+        let advice: HTML = tr(
             """
-        let telegraf: String = """
+            Put the filter into configuration.yaml and restart. Then add the integration InfluxDB, \
+            version 1, with these values. Home Assistant writes to only one InfluxDB, so this \
+            replaces a database that you already use.
+            """)
+        let filter: String = """
+            influxdb:
+              include:
+                entities: [sensor.YOUR_LIFETIME_PV_ENERGY]
+            """
+        let dialog: String = """
+            URL: \(scheme)://\(host):\(port)
+            Verify SSL certificate: \(scheme == "https" ? "on" : "off")
+            Database: drec
+            Username: drec
+            Password: \(secret)
+            """
+        return Program(name: "Home Assistant", advice: advice, texts: [filter, dialog])
+    }
+
+    private var telegraf: Program {
+        let text: String = """
             [[outputs.influxdb_v2]]
               urls = ["\(address)"]
               token = "\(secret)"
               organization = "drec"
               bucket = "drec"
             """
-        let curl: String =
-            """
+        return Program(name: "Telegraf", texts: [text])
+    }
+
+    private var curl: Program {
+        let text: String = """
             curl -H 'Authorization: Token \(secret)' -d 'solar,site=roof total=1234.5' \
             \(address)/write
             """
-        return [("Home Assistant", homeAssistant), ("Telegraf", telegraf), ("curl", curl)]
+        return Program(name: "curl", texts: [text])
     }
 
-    private var inverterLoggers: [(name: String, text: String)] {
-        let grott: String = """
-            # pvenergytotal: 0.1 kWh
+    private var grott: Program {
+        let advice: HTML = tr(
+            """
+            Enter the time zone of the inverter’s clock, such as Africa/Nairobi. Have Grott \
+            restarted automatically: it exits after any failed write, which also interrupts \
+            Growatt’s own monitoring.
+            """)
+        let text: String = """
+            # epvtotal: 0.1 kWh
+            [Generic]
+            timezone = YOUR_TIME_ZONE
             [influx]
             influx = True
             influx2 = True
@@ -82,7 +116,16 @@ struct SenderSettings {
             org = drec
             bucket = drec
             """
-        let sunGather: String = """
+        return Program(name: "Grott (Growatt)", advice: advice, texts: [text])
+    }
+
+    private var sunGather: Program {
+        let advice: HTML = tr(
+            """
+            This register is for hybrid inverters (SH). String inverters (SG), which take no \
+            battery, need total_power_yields instead.
+            """)
+        let text: String = """
             exports:
               - name: influxdb
                 enabled: True
@@ -92,9 +135,13 @@ struct SenderSettings {
                 bucket: drec
                 measurements:
                   - point: energy
-                    register: total_power_yields  # 1 kWh
+                    register: total_pv_generation  # 1 kWh
             """
-        let venus: String = """
+        return Program(name: "SunGather (Sungrow)", advice: advice, texts: [text])
+    }
+
+    private var venus: Program {
+        let text: String = """
             Version: 1
             Protocol: \(scheme)
             Host: \(host)
@@ -103,9 +150,6 @@ struct SenderSettings {
             Username: drec
             Password: \(secret)
             """
-        return [
-            ("Grott (Growatt)", grott), ("SunGather (Sungrow)", sunGather),
-            ("Venus Influx Loader (Victron)", venus),
-        ]
+        return Program(name: "Venus Influx Loader (Victron)", texts: [text])
     }
 }

@@ -25,9 +25,12 @@ extension Site {
         let restart: HTML? = counter?.restarted.map {
             tr("Reset or jump on {day}", ["day": HTML.day(Timestamp($0))])
         }
+        let warning: HTML? =
+            mayIncludeDischarge ? HTML.status(tr("Only without a battery"), .waiting) : nil
         // Blanks let a long list of tags wrap.
         return .cell(
             HTML(user: name.replacing(",", with: ", ")),
-            detail: [value, .minute(latest.time), restart].compactMap(\.self).joined(by: " · "))
+            detail: [value, .minute(latest.time), restart, warning].compactMap(\.self).joined(
+                by: " · "))
     }
 }

@@ -103,6 +103,12 @@ struct ConnectionPage: SourcePage {
             credentials.form.problems["region"] =
                 Phrase("Add a new source for another region.").localized
         }
+        let addsDischarge: Bool =
+            connection.mayIncludeDischarge(connector, context.keys.portalKey)
+            && !old.mayIncludeDischarge(connector, context.keys.portalKey)
+        if addsDischarge, counts.linked > 0, values[BatteryQuestion.name] != "yes" {
+            credentials.form.problems[BatteryQuestion.name] = BatteryQuestion.problem.localized
+        }
         guard !credentials.form.hasProblems else {
             return try await page("\(old.id)", credentials.form)
         }

@@ -60,7 +60,10 @@ struct CredentialsForm {
         }
         region.hasUserChoices = true
         for index in asked.indices { asked[index].hasUserChoices = true }
-        return form.html([region]) + .fields(asked)
+        let batteries: HTML =
+            form.problems[BatteryQuestion.name] == nil
+            ? .empty : form.html([BatteryQuestion.field(isInbox: false)])
+        return form.html([region]) + .fields(asked) + batteries
     }
 
     /// Seals the answers, or notes their problems.

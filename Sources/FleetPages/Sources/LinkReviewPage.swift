@@ -1,4 +1,5 @@
 import Client
+import Connectors
 import Custody
 import FormData
 import Intake
@@ -36,7 +37,7 @@ struct LinkReviewPage: SourcePage {
                         .backlog(of: connection, counts, stages: [.proposed, .linked]),
                     isFetching: connection.state == .active
                         && connection.nextRun <= context.clock.seconds,
-                    form: form
+                    asksAboutBatteries: try await asksAboutBatteries(connection), form: form
                 ).page)
         }
     }
@@ -59,11 +60,23 @@ struct LinkReviewPage: SourcePage {
             if let problem {
                 return try await page(id, FormState(problems: ["unclaimed": problem.localized]))
             }
+            if values[BatteryQuestion.name] != "yes", try await asksAboutBatteries(connection) {
+                return try await page(
+                    id,
+                    FormState(problems: [BatteryQuestion.name: BatteryQuestion.problem.localized]))
+            }
             try await linker(for: connection).confirm()
             return redirect(
                 to: connection.path,
                 saying: .done(
                     tr("The sites are linked. Their certificates now arrive by themselves.")))
         }
+    }
+
+    private func asksAboutBatteries(_ connection: Connection) async throws -> Bool {
+        guard let connector = connections.connectors[connection.kind] else {
+            return try await store.proposesDischarge(in: connection.id)
+        }
+        return connection.mayIncludeDischarge(connector, context.keys.portalKey)
     }
 }

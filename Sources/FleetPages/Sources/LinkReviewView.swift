@@ -20,6 +20,7 @@ struct LinkReviewView {
     let names: LinkedNames
     let backlog: Backlog?
     let isFetching: Bool
+    let asksAboutBatteries: Bool
     let form: FormState
 
     private var path: PortalURL { .sourceReview(connection.id) }
@@ -101,8 +102,12 @@ struct LinkReviewView {
             tr(
                 """
                 The time zones are right, and the energy from these first days on is not certified \
-                anywhere else.
+                anywhere else. It comes from the panels, and includes no battery’s discharge.
                 """), .check)
+        var fields: [HTML.FormField] = [promise]
+        if asksAboutBatteries {
+            fields.append(BatteryQuestion.field(isInbox: connection.inbox != nil))
+        }
         return .card(
             tr("Start recording"),
             note: tr("A source records whole days, which an hourly reservation does not take."),
@@ -110,7 +115,7 @@ struct LinkReviewView {
             (backlog?.notice ?? .empty)
                 + .form(
                     path, tr("Start recording"),
-                    .hidden("do", "confirm") + .hidden("links", fingerprint) + form.html([promise]))
+                    .hidden("do", "confirm") + .hidden("links", fingerprint) + form.html(fields))
         )
     }
 }

@@ -12,42 +12,55 @@ package struct InfluxWrite: Sendable {
     /// By the series' name, such as `solar,site=7 total`, and ``CounterSample/hour``.
     package private(set) var series: [String: [UInt64: CounterSample]] = [:]
     package private(set) var droppedLines: Int = 0
-    private var firstProblem: String?
+    private var firstInvalidLine: String?
+    private var firstUntimelyLine: String?
 
     package init(_ bytes: [UInt8], precision: TimePrecision, now: Timestamp) {
         var scanner: LineScanner = LineScanner(bytes)
         while let result: Result<LineScanner.Point, LineScanner.Problem> = scanner.next() {
-            let problem: String? =
-                switch result {
-                case .success(let point):
-                    add(point, at: point.time.map(precision.time) ?? now, now: now)
-                case .failure(let problem): "unable to parse: \(problem.rawValue)"
+            switch result {
+            case .failure(let problem):
+                refuse("line \(scanner.line): unable to parse: \(problem.rawValue)")
+            case .success(let point):
+                let time: Timestamp = point.time.map(precision.time) ?? now
+                if let problem: String = Self.problem(with: time, now: now) {
+                    droppedLines += 1
+                    if firstUntimelyLine == nil {
+                        firstUntimelyLine = "line \(scanner.line): \(problem)"
+                    }
+                } else if let problem: String = add(point, at: time) {
+                    refuse("line \(scanner.line): \(problem)")
                 }
-            guard let problem else { continue }
-            droppedLines += 1
-            firstProblem = firstProblem ?? "line \(scanner.line): \(problem)"
+            }
         }
     }
+
+    /// False if lines were dropped only for their times, which InfluxDB would have accepted.
+    package var hasInvalidLines: Bool { firstInvalidLine != nil }
 
     /// Starts with InfluxDB's words, by which Telegraf knows not to send the body again.
     package var problem: String? {
-        firstProblem.map { "partial write: \($0) dropped=\(droppedLines)" }
+        (firstInvalidLine ?? firstUntimelyLine).map {
+            "partial write: \($0) dropped=\(droppedLines)"
+        }
+    }
+
+    private mutating func refuse(_ reason: @autoclosure () -> String) {
+        droppedLines += 1
+        if firstInvalidLine == nil { firstInvalidLine = reason() }
+    }
+
+    private static func problem(with time: Timestamp, now: Timestamp) -> String? {
+        let advice: String = "check the clock, the time zone and the precision"
+        if time.rawValue > now.rawValue + secondsAhead {
+            return "\(time) is in the future: \(advice)"
+        }
+        guard time < CounterSample.oldestKept(at: now) else { return nil }
+        return "\(time) is over \(CounterSample.keptDays) days ago: \(advice)"
     }
 
     /// - Returns: the reason if the point is dropped.
-    private mutating func add(_ point: LineScanner.Point, at time: Timestamp, now: Timestamp)
-        -> String?
-    {
-        guard time.rawValue <= now.rawValue + Self.secondsAhead else {
-            return "\(time) is in the future: check the clock and the precision"
-        }
-        guard time >= CounterSample.oldestKept(at: now) else {
-            return
-                """
-                \(time) is over \(CounterSample.keptDays) days ago: check the clock and \
-                the precision
-                """
-        }
+    private mutating func add(_ point: LineScanner.Point, at time: Timestamp) -> String? {
         guard
             point.fields.allSatisfy({ point.key.utf8.count + $0.name.utf8.count < Self.nameLimit })
         else { return "a series' name is longer than \(Self.nameLimit) bytes" }

@@ -30,6 +30,7 @@ package struct ProspectPayment: Hashable, Sendable {
             case paid = "paid_at"
             case days = "days_active"
             case reverted = "reverted_at"
+            case purpose
         }
 
         let id: Cell?
@@ -37,6 +38,7 @@ package struct ProspectPayment: Hashable, Sendable {
         let paid: Cell?
         let days: Cell?
         let reverted: Cell?
+        let purpose: Cell?
     }
 
     package static let dayLimit: Int = 366
@@ -48,6 +50,8 @@ package struct ProspectPayment: Hashable, Sendable {
     /// Nil if the sender does not state them.
     package let days: Int?
     package let isReverted: Bool
+    /// Empty if the sender states none.
+    package let purpose: String
 
     static func read(_ bytes: [UInt8]) -> Result<ProspectPayment, Problem> {
         guard String(validating: bytes, as: UTF8.self) != nil,
@@ -70,7 +74,7 @@ package struct ProspectPayment: Hashable, Sendable {
         return .success(
             ProspectPayment(
                 id: id, device: device, paid: paid, days: days,
-                isReverted: row.reverted?.text.isEmpty == false))
+                isReverted: row.reverted?.text.isEmpty == false, purpose: row.purpose?.text ?? ""))
     }
 
     /// A time without an offset is UTC.

@@ -27,10 +27,23 @@ package struct Inbox: Codable, Equatable, Sendable {
     package var days: Int
     /// Earlier payments are ignored.
     package var firstPayment: UInt64
+    /// The purposes of payments that buy no days, separated by commas.
+    package var ignoredPurposes: String?
 
     package init(days: Int = 0, firstPayment: UInt64 = 0) {
         self.days = days
         self.firstPayment = firstPayment
+    }
+
+    func ignores(_ payment: ProspectPayment) -> Bool {
+        if payment.paid.rawValue < firstPayment { return true }
+        guard let ignoredPurposes, !payment.purpose.isEmpty else { return false }
+        let purpose: String = Self.folded(payment.purpose[...])
+        return ignoredPurposes.split(separator: ",").contains { Self.folded($0) == purpose }
+    }
+
+    private static func folded(_ purpose: Substring) -> String {
+        purpose.lowercased().filter { $0.isLetter || $0.isNumber }
     }
 
     static func suggestsEnergy(_ series: String) -> Bool {

@@ -63,6 +63,14 @@ extension ConnectionService {
         try await store.write(PortalStore.forgettingSeries(where: "connection = \(id)"))
     }
 
+    package func setIgnoredPurposes(_ purposes: String, of id: Int64) async throws {
+        try await store.write(
+            """
+            UPDATE connection SET inbox = json_set(inbox, '$.ignoredPurposes', \(purposes))
+            WHERE id = \(id)
+            """)
+    }
+
     /// Sets the days for the payments that state none and are not recorded yet.
     package func setUsualDays(_ days: Int, of id: Int64) async throws {
         try await store.write(

@@ -43,16 +43,15 @@ def payment(number, device, day, **changed):
 
 
 class Inbox(Source):
-    def __init__(self, portal, kind=None, page=None):
+    def __init__(self, portal, kind=None, page=None, **settings):
         """Creates an inbox of a kind, or adopts the new one on a browser's page."""
         super().__init__(portal, "/my/sources", f"Inbox {next(portal.numbers)}")
         if page:
             self.path = re.search(r"/my/sources/\d+", page.url).group()
             self.secret = re.search(r"drecin_\w+", page.content()).group()
             return
-        self.take_secret(
-            self.post(vendor=f"inbox:{kind}", name=self.name, days=7, unclaimed="yes", **{"from": portal.ago(100)})
-        )
+        settings["from"] = portal.ago(100)
+        self.take_secret(self.post(vendor=f"inbox:{kind}", name=self.name, days=7, unclaimed="yes", **settings))
 
     def take_secret(self, response):
         status, self.shown_at, page = response

@@ -36,8 +36,8 @@ class InboxTests(unittest.TestCase):
         cls.portal = portal = ConnectedPortal(PortalCluster(authorities=1))
         portal.move_to(datetime.date(portal.now.year + 1, 11, 5))
 
-    def inbox(self, kind="counters"):
-        inbox = Inbox(self.portal, kind)
+    def inbox(self, kind="counters", **settings):
+        inbox = Inbox(self.portal, kind, **settings)
         self.addCleanup(inbox.post, do="delete", sure="yes")
         return inbox
 
@@ -78,6 +78,7 @@ class InboxTests(unittest.TestCase):
                     new.write_api(SYNCHRONOUS).write(bucket, record=point)
         self.assertEqual(inbox.send("q=CREATE+DATABASE+%22telegraf%22", "/query")[0], 200)
         self.assertEqual(Client(self.portal.site.port).ask("HEAD", "/ping")[0], 204)
+        self.assertIn('"status":"pass"', Client(self.portal.site.port).ask("GET", "/health")[2])
         name = r"kWh,name=Süd\,\ a\=b value"
         self.assertEqual(list(inbox.series()), [name, "barn: " + name])
 
@@ -85,13 +86,13 @@ class InboxTests(unittest.TestCase):
         inbox, packed = self.inbox(), {"Content-Encoding": "gzip"}
         self.assertEqual(inbox.send("a x=1\nb x=1,5\nc x=2")[0], 400)
         self.assertIn("line 2: unable to parse", inbox.text())
-        self.assertIn("check the clock and the precision", inbox.send(f"d x=1 {int(self.portal.now.timestamp())}")[1])
+        self.assertIn("line 2: unable to parse", inbox.send("d x=1 5\nd x=")[1])
         self.assertEqual(inbox.send("d x=1", "/write?precision=days")[0], 400)
         self.assertEqual(inbox.send("d x=1", **packed)[0], 400)
         self.assertEqual(inbox.send(gzip.compress(b"#" * 5_000_001), **packed)[0], 413)
         self.assertEqual(inbox.send(b"#" * 5_000_001)[0], 413)
         self.assertEqual(list(inbox.series()), ["a x", "c x"])
-        self.assertIn('dropped=1"', inbox.send("".join(f"m{number} x=1\n" for number in range(1_999)))[1])
+        self.assertEqual(inbox.send("".join(f"m{number} x=1\n" for number in range(1_999)))[0], 204)
         self.assertEqual(inbox.send("solarcharger/Yield/System value=1")[0], 204)
         self.assertIn("2001 series are not linked", inbox.text())
         inbox.do("forget")
@@ -99,6 +100,52 @@ class InboxTests(unittest.TestCase):
             self.assertEqual(set(pool.map(inbox.send, (f"n{number} x=1" for number in range(64)))), {(204, "")})
         self.portal.restart()
         self.assertEqual(len(inbox.series()), 64)
+
+    def test_samples_that_influxdb_would_take_are_dropped_without_stopping_the_logger(self):
+        ahead = int(self.portal.now.timestamp()) + 3 * 3_600
+        for lines, kept, reason in (
+            (f"b x=1 {ahead}", 1, "is in the future: check the clock, the time zone and the precision"),
+            ("b x=1 946684800", 1, "is over 45 days ago"),
+            ("".join(f"m{number} x=1\n" for number in range(2_000)), 2_000, "send only counters dropped=1"),
+        ):
+            inbox = self.inbox()
+            self.assertEqual(inbox.send("a x=1\n" + lines, "/api/v2/write?precision=s"), (204, ""))
+            self.assertIn(reason, inbox.text())
+            self.assertEqual(len(inbox.series()), kept)
+
+    def test_the_panels_counters_are_suggested_and_an_inverters_output_needs_an_answer_about_batteries(self):
+        device, inbox = self.portal.device("Hybrid"), self.inbox()
+        for setting in "# epvtotal: 0.1 kWh", "register: total_pv_generation", "[Generic] timezone =":
+            self.assertIn(setting, inbox.text())
+        for name, is_output in (
+            ("AB12 pvenergytotal", True),
+            ("AB12 epvtotal", False),
+            ("kWh,entity_id=AB12_EacTotal value", True),
+            ("energy total_power_yields", True),
+            ("energy total_pv_generation", False),
+        ):
+            inbox.send(f"{name}=5")
+            table = f"site,device\n{inbox.series()[name]},{device}\n"
+            self.portal.person.upload(table, inbox.path + "/link", do="all", zone=ZONE, scale="1 kWh")
+            self.assertEqual("Only without a battery" in inbox.text("/review"), is_output, name)
+            self.assertEqual(inbox.send_confirmation()[0], 422 if is_output else 303, name)
+            if is_output:
+                inbox.confirm(noBattery="yes")
+
+    def test_payments_with_an_ignored_purpose_buy_no_days(self):
+        portal, inbox = self.portal, self.inbox("payments", purposes="Down payment, Access rate payment")
+        lamp = lantern(portal, "Kiosk")
+        purposes = {60: "Downpayment", 50: "Access Rate Payment", 40: "Paygo Payment", 30: None}
+
+        def recorded_days():
+            inbox.pay(*(payment(ago, "Kiosk", portal.ago(ago), purpose=text) for ago, text in purposes.items()))
+            inbox.wait()
+            return sorted(start[:10] for start, _ in portal.recorded(lamp))
+
+        self.assertEqual(recorded_days(), [str(portal.ago(ago)) for ago in (40, 30)])
+        self.assertIn("at most 500", inbox.post(do="purposes", purposes="x" * 501)[2])
+        inbox.do("purposes", purposes="Down payment")
+        self.assertEqual(recorded_days(), [str(portal.ago(ago)) for ago in (50, 40, 30)])
 
     def test_a_secret_is_shown_once_does_one_thing_and_can_be_replaced(self):
         portal, inbox = self.portal, self.inbox()

@@ -121,6 +121,39 @@ class SourcePageTests(unittest.TestCase):
         source.link(12, site)
         self.assertComplete(site)
 
+    def test_a_missing_permission_halves_no_batch_and_needs_no_new_credentials(self):
+        cloud = self.portal.clouds["huawei"]
+        sites = [self.plant(cloud) for _ in range(2)]
+        source = self.connect(cloud)
+        source.propose(12, *sites)
+        source.wait()
+        cloud.fail("no permission", on="energy")
+        source.confirm()
+        text = source.wait()
+        self.assertIn("lacks a permission (code 401)", text)
+        self.assertNotIn("does not know this site", text)
+        self.assertEqual([len(request.sites) for request in cloud.requests if request.fault], [2])
+        cloud.recover()
+        source.do("fetch")
+        self.assertComplete(sites[1])
+
+    def test_a_value_that_includes_discharge_needs_an_answer_about_batteries(self):
+        portal, cloud = self.portal, self.portal.clouds["huawei"]
+        output = {"yield": "inverter_power"}
+        site, source = self.plant(cloud), self.connect(cloud, **output)
+        source.propose(12, site)
+        self.assertIn("None of these plants has a battery", source.text("/review"))
+        self.assertIn("A battery earns no certificates", source.send_confirmation(noBattery="no")[2])
+        source.wait()
+        self.assertEqual(portal.recorded(site.device), {})
+        source.do("credentials", **portal.credentials(cloud))
+        source.confirm()
+        source.wait()
+        self.assertComplete(site)
+        changed = portal.credentials(cloud, **output)
+        self.assertIn("None of these plants has a battery", source.post(do="credentials", **changed)[2])
+        self.assertEqual(source.post(do="credentials", noBattery="yes", **changed)[0], 303)
+
     def test_credentials_never_follow_a_description_to_another_address(self):
         portal, cloud, other = self.portal, self.portal.clouds["growatt"], VendorCloud("growatt")
         source = self.connect(cloud).link(12, self.plant(cloud))

@@ -37,7 +37,7 @@ extension InboxStorage {
             let paid: UInt64 = payment.paid.rawValue
             let old: Row? = try Row.fetchOne(
                 find, arguments: [payer, paid, payment.days, payment.isReverted, code])
-            if old.map({ $0[1] as Bool }) ?? (paid < inbox.firstPayment) { continue }
+            if old.map({ $0[1] as Bool }) ?? inbox.ignores(payment) { continue }
             guard old != nil || count < Inbox.paymentLimit,
                 let site = try site(payer, named: payment.device, count: &sites, db)
             else {
