@@ -74,26 +74,28 @@ package struct DocumentService: Service, CustomStringConvertible {
 
     /// Fetches the files of documents that readers have opened.
     private func copyFiles() async {
-        await withTaskGroup(of: Void.self) { group in
-            var started: Int = 0
-            for await download in vault.notes.downloads {
-                started += 1
-                if started > Self.concurrentDownloads { await group.next() }
-                // After a failure, the next reader who opens the document queues it again.
-                group.addTask {
-                    try? await vault.obtainFiles(of: download.record, download.authorization)
-                }
-            }
+        await serve(vault.notes.downloads, atOnce: Self.concurrentDownloads) { download in
+            // After a failure, the next reader who opens the document queues it again.
+            try? await vault.obtainFiles(of: download.record, download.authorization)
         }
     }
 
     private func respond() async {
+        await serve(vault.mailbox.requests, atOnce: Self.concurrentResponses) {
+            await vault.respond(to: $0)
+        }
+    }
+
+    private func serve<Item: Sendable>(
+        _ queue: AsyncStream<Item>, atOnce limit: Int,
+        _ work: @escaping @Sendable (Item) async -> Void
+    ) async {
         await withTaskGroup(of: Void.self) { group in
             var started: Int = 0
-            for await request in vault.mailbox.requests {
+            for await item in queue {
                 started += 1
-                if started > Self.concurrentResponses { await group.next() }
-                group.addTask { await vault.respond(to: request) }
+                if started > limit { await group.next() }
+                group.addTask { await work(item) }
             }
         }
     }
