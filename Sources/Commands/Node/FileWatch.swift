@@ -77,10 +77,7 @@ actor FileWatch {
                 .file,
                 "\(name) was missing at \(Timestamp(time)), so "
                     + (Self.losses[name] ?? "data is lost"),
-                advice:
-                    "Stop the node and put the file back from a backup. "
-                    + "Then delete files.json, or this is shown for a week."
-            )
+                advice: Self.advice(forMissing: name))
         }
         let damaged: [NodeTrouble] = damage.sorted { $0.key < $1.key }.map { name, fault in
             NodeTrouble(
@@ -88,6 +85,14 @@ actor FileWatch {
                 advice: "Read \"When a file is damaged\" in the manual.")
         }
         return missing + damaged + backupTroubles()
+    }
+
+    private static func advice(forMissing name: String) -> String {
+        name == "portal/portal.sqlite"
+            ? "Stop the node and run drec node restore. "
+                + "Copying the file back would revive replaced passwords."
+            : "Stop the node and put the file back from a backup. "
+                + "Then delete files.json, or this is shown for a week."
     }
 
     private func checkDatabases(_ failures: Int) async throws {
