@@ -128,7 +128,11 @@ struct PortalStoreTests {
                     "a.csv", .reads, size: size, for: AccountID(account), key, .init(), at: 1)
             }
             let first = try await upload(1_100_000_000)
-            await #expect(throws: ShareExceeded.self) { try await upload(1) }
+            let unstarted = await #expect(throws: ShareExceeded.self) { try await upload(1) }
+            #expect(unstarted?.retrySeconds == nil)
+            try await store.start(first, seed: [5], ReadChoices())
+            let started = await #expect(throws: ShareExceeded.self) { try await upload(1) }
+            #expect(started?.retrySeconds == 60)
             _ = try await upload(1, for: 3)
             try await store.end(first, .done, at: 2)
             _ = try await upload(1)

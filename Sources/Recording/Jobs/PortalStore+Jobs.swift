@@ -12,6 +12,8 @@ import Wire
 extension PortalStore {
     /// The most column mappings that are remembered for an account.
     private static let mappingLimit = 100
+    /// A guess at the time that a large file takes to be recorded.
+    private static let recordingSeconds: UInt64 = 60
 
     /// - Returns: the new job's number.
     /// - Throws: ``Shares/ShareExceeded``.
@@ -25,11 +27,16 @@ extension PortalStore {
                 db,
                 SQLRequest<Row>(
                     literal: """
-                        SELECT count(*) AS files, coalesce(sum(size), 0) AS bytes FROM job
-                        WHERE account = \(account) AND state != 2
+                        SELECT count(*) AS files, coalesce(sum(size), 0) AS bytes,
+                            coalesce(sum(state = \(Job.State.waiting.rawValue)), 0) AS recording
+                        FROM job WHERE account = \(account) AND state != 2
                         """))
-            try shares.check(stored: (used?["files"] as Int? ?? 0) + 1, of: .uploads)
-            try shares.check(stored: (used?["bytes"] as Int? ?? 0) + size, of: .uploadFiles)
+            // A fleet's history arrives faster than it is recorded, and only has to wait.
+            let recording: Int = used?["recording"] as Int? ?? 0
+            let wait: UInt64? = recording > 0 ? Self.recordingSeconds : nil
+            try shares.check(stored: (used?["files"] as Int? ?? 0) + 1, of: .uploads, freeIn: wait)
+            try shares.check(
+                stored: (used?["bytes"] as Int? ?? 0) + size, of: .uploadFiles, freeIn: wait)
             try db.execute(
                 literal: """
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
