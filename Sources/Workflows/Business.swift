@@ -247,10 +247,15 @@ package struct Business: Sendable {
     ) async throws -> (threads: [DocumentThread], next: String?) {
         let page = try await client.page(
             .documents(party: account, starts: kind), after: cursor, limit: limit)
-        let found: [DocumentThread] = try await outlines(page.items.map(\.number))
+        return (try await readableOutlines(page.items.map(\.number)), page.next)
+    }
+
+    /// - Throws: ``UnreadableDocument`` if the key may not read one of the threads.
+    package func readableOutlines(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
+        let found: [DocumentThread] = try await outlines(numbers)
         guard !found.contains(where: { $0.first.status == .forbidden }) else {
             throw UnreadableDocument(.forbidden)
         }
-        return (found, page.next)
+        return found
     }
 }

@@ -80,8 +80,14 @@ extension HostNode {
             devicesWithProfiles: { roots in
                 try await store.read { try $0.devices(withProfiles: roots) }
             })
+        lacksHistory = store.base != nil
         deviceProfiles = { try await Self.deviceProfiles(of: $0, node.gateway, profiles) }
         heldDocument = { try await node.gateway.documents?.heldContents(of: $0) }
+        salesList = { account, buyer, end, limit in
+            try await store.read {
+                try $0.salesList(of: account, buyer: buyer, before: end, limit: limit)
+            }
+        }
     }
 
     private static func deviceProfiles(

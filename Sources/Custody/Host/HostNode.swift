@@ -6,12 +6,18 @@ package struct HostNode: Sendable {
     /// A device, as the portal's file knows it.
     package typealias Device = (owner: AccountID, externalIDHash: Digest)
 
+    /// A page of sales: the threads to show, the number of unanswered requests of each buyer who
+    /// has too many to show, and the end of the next page.
+    package typealias SalesList = (threads: [LogIndex], counted: [AccountID: Int], next: LogIndex?)
+
     /// The columns of the device table that prefill a project page.
     package static let projectFields: [String] = ["projectName", "impactStory", "SDGBenefits"]
 
     private static let pause = Duration.milliseconds(200)
 
     package let ledger: any HostLedger
+    /// Whether the node began from a snapshot.
+    package var lacksHistory: Bool = false
     package let catchUp: @Sendable () async throws -> Void
     /// The roots of all erased profiles; nil if there are still as many as the argument says.
     package let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
@@ -21,6 +27,10 @@ package struct HostNode: Sendable {
         { _ in [:] }
     /// A document's contents if this node has a copy. Only for mail to its readers.
     package var heldDocument: @Sendable (LogIndex) async throws -> Document? = { _ in nil }
+    /// An account's purchases and sales before an entry, or only those of one buyer.
+    package var salesList:
+        @Sendable (AccountID, _ buyer: AccountID?, _ end: LogIndex?, _ limit: Int) async throws ->
+            SalesList = { _, _, _, _ in ([], [:], nil) }
 
     /// - Parameter catchUp: returns when the node has every block that was final at the call, and
     ///   throws if too few authorities answer.

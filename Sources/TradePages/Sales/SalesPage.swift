@@ -45,27 +45,36 @@ struct SaleModel: Sendable {
 /// Handles purchases and sales, their invoices, and earnings.
 struct SalesPage: VisitorPage {
     private static let pageSize: Int = 25
+    private static let unansweredStages: Set<Deal.Stage> = [.requested, .withdrawn, .expired]
 
     let visit: Visit
 
     func list(_ form: FormState) async throws -> PortalAnswer {
         try require(.trading)
-        let deals: [Deal]
-        var links: PageLinks = PageLinks()
-        if let stage = Deal.Stage(rawValue: form.values["stage"]) {
-            deals = try await business.deals().filter { $0.stage == stage }
-        } else {
-            let page = try await business.threads(
-                of: .request, after: form.values.filled("cursor"), limit: Self.pageSize)
-            deals = page.threads.compactMap { Deal($0, at: context.clock.now) }
-            links = PageLinks(.sales, form.values, next: page.next)
-        }
-        let names: AccountNames = try await client.names(
-            of: deals.flatMap { [$0.buyer, $0.seller] })
+        let stage: Deal.Stage? = Deal.Stage(rawValue: form.values["stage"])
+        let buyer: AccountID? = AccountID(argument: form.values["buyer"])
+        var end: LogIndex? = LogIndex(argument: form.values["cursor"])
+        var deals: [Deal] = []
+        var counted: [AccountID: Int] = [:]
+        // The stage is known only from the documents, so its filter reads on until a page is full.
+        repeat {
+            let page: HostNode.SalesList = try await pages.node.salesList(
+                visitor.account, buyer, end, Self.pageSize)
+            let found: [Deal] = try await business.readableOutlines(page.threads)
+                .compactMap { Deal($0, at: context.clock.now) }
+            deals += found.filter { stage == nil || $0.stage == stage }
+            counted.merge(page.counted, uniquingKeysWith: +)
+            end = page.next
+        } while stage != nil && end != nil && deals.count < Self.pageSize
+        if let stage, !Self.unansweredStages.contains(stage) { counted = [:] }
+        let parties: [AccountID] = deals.flatMap { [$0.buyer, $0.seller] }
+        let names: AccountNames = try await client.names(of: parties + Array(counted.keys))
+        let links: PageLinks = PageLinks(
+            .sales, form.values, keeping: ["stage", "buyer"], next: end?.urlText)
         return .page(
             SalesView(
-                deals: deals, links: links, account: visitor.account, names: names, form: form,
-                now: context.clock.now
+                deals: deals, counted: counted, links: links, account: visitor.account,
+                names: names, form: form, now: context.clock.now
             ).page)
     }
 

@@ -11,6 +11,8 @@ import Workflows
 /// The list of an account's purchases and sales.
 struct SalesView {
     let deals: [Deal]
+    /// The number of unanswered requests of each buyer who has too many to list.
+    let counted: [AccountID: Int]
     let links: PageLinks
     let account: AccountID
     let names: AccountNames
@@ -30,12 +32,25 @@ struct SalesView {
                 .text(tr("Sale")), .text(tr("Date")), .number("kWh"),
                 .number(tr("Total before tax")), .text(tr("Status")),
             ],
-            deals.map(row), showsCaption: false,
+            counted.sorted { $0.key < $1.key }.map { sum($0.value, from: $0.key) } + deals.map(row),
+            showsCaption: false,
             empty: tr("Nothing yet. Purchases start on the <a>market</a>.", link: .market))
         return PortalPage(
             Phrase("Purchases and sales"), menu: .sales,
             actions: .linkButton(.earnings, tr("Earnings"), icon: .money),
             body: "\(form.notice)<section>\(filter)\(table)\(links.html)</section>\(direct)")
+    }
+
+    private func sum(_ count: Int, from buyer: AccountID) -> [HTML] {
+        let title: Phrase = Phrase(
+            "{number} requests from {name}",
+            ["number": count, "name": PhraseValue.user(names[buyer])])
+        let list: PortalURL = PortalURL.sales.with([
+            ("stage", form.values.filled("stage")), ("buyer", buyer.description),
+        ])
+        return [
+            .link(list, HTML(title)), .empty, .empty, .empty, .status(tr("Not answered"), .waiting),
+        ]
     }
 
     private func row(_ deal: Deal) -> [HTML] {

@@ -1,6 +1,7 @@
 """One account or visitor uses up its share, and the others notice nothing."""
 
 import contextlib
+import html
 import json
 import os
 import pathlib
@@ -63,6 +64,32 @@ class ShareTests(PortalNetwork):
         poll("the other sender's notice is sent", lambda: f"A{other.account}" in sent())
         self.assertEqual(sent().count(f"A{flooder.account}"), 10)
         self.assertIn("Lost: no member has a copy", ann.ask("GET", "/my/cases")[2])
+
+    def test_unanswered_requests_of_one_buyer_take_one_row_of_the_sales(self):
+        seller, signer = self.register("developer")
+        person = self.member("seller", signer)
+        terms = {"currency": "EUR", "line.0.wattHours": "1000", "line.0.price": "100", "billing": "Kiel"}
+        customer, _ = self.author()
+        flooder, _ = self.author()
+        few = sorted(number for number, _ in customer.send("request", [terms] * 5, [seller]))
+        many = sorted(number for number, _ in flooder.send("request", [terms] * 28, [seller]))
+        self.drec("sale", "cancel", str(many[9]), *signer)
+
+        def listed(path):
+            page = html.unescape(person.ask("GET", path)[2])
+            numbers = [int(number) for number in re.findall(r'href="/my/sales/(\d+)"', page)]
+            older = re.search(r'href="(/my/sales\?[^"]*cursor=\d+)"', page)
+            return (listed(older[1]) if older else []) + numbers[::-1]
+
+        page = person.ask("GET", "/my/sales")[2]
+        link = f"/my/sales?buyer=A{flooder.account}"
+        self.assertIn("27 requests from", words(page))
+        self.assertIn(f'href="{link}"', page)
+        self.assertEqual(listed("/my/sales"), [*few, many[9]])
+        self.assertEqual(listed(link), many)
+        self.assertEqual(listed("/my/sales?stage=requested"), few)
+        self.assertEqual(listed("/my/sales?stage=declined"), [many[9]])
+        self.assertNotIn("requests from", person.ask("GET", "/my/sales?stage=declined")[2])
 
     def test_a_thread_is_limited_for_each_of_its_authors(self):
         first, _ = self.author()
