@@ -115,6 +115,7 @@ struct SellerStock: Sendable {
             return self
         }
         var stock: SellerStock = self
+        let doubted: [DRECRange] = try access.doubtedEarlierDRECs()
         stock.listings = try pages.map { page in
             let number: LogIndex = page.record.number
             var listing: MarketListing = MarketListing(
@@ -122,7 +123,6 @@ struct SellerStock: Sendable {
             if page.presentation.sellsSpot, account.value.status == .active {
                 listing.available = try access.stock(
                     of: energy.drecs(of: number).intersecting(sellable))
-                let doubted: [DRECRange] = try access.doubtedEarlierDRECs()
                 listing.isStockUnknown =
                     energy.isUnknown(for: number, among: sellable + doubted)
                     || !energy.drecs(of: number).intersecting(doubted).isEmpty

@@ -10,7 +10,7 @@ struct Page: Sendable {
     /// The first-level heading; nil if it is the title.
     var heading: HTML?
     /// Everything below the heading.
-    let body: HTML
+    var body: HTML
     /// The path of the same facts as JSON, or nil.
     var json: String?
     /// Its own path, where other members have the same page.
@@ -32,6 +32,22 @@ struct Page: Sendable {
         /// Named by a number: final too, but another network may be founded at the same address.
         case numbered = "public, no-cache"
         case live = "public, max-age=2"
+    }
+
+    /// The page as a node shows it that began from a snapshot. Nearly every page has a list, a
+    /// chart or a date from earlier blocks, so none is left to decide this for itself.
+    var withoutOlderHistory: Page {
+        guard status == .ok, lifetime != .final else { return self }
+        let notice: HTML = .notice(
+            tr(
+                """
+                This node lacks older history, so lists, charts and sums may be incomplete. \
+                Compare them with another member’s.
+                """), .waiting)
+        let placed: HTML = isWide ? "<div class=\"wrap\">\(notice)</div>\n" : notice
+        var page: Page = self
+        page.body = placed + body
+        return page
     }
 
     /// The whole document.

@@ -138,8 +138,11 @@ package struct PageRoutes: Sendable {
         try await PageResponse.localized(for: request) {
             switch try await explainingErrors({ try await make(PageRequest(request, context)) }) {
             case .page(let page):
-                PageResponse.make(page, network: gateway.network.name, site: site, for: request)
-            case .redirect(let path): PageResponse.redirect(to: path)
+                let status: NodeStatus? = try? await gateway.status()
+                return PageResponse.make(
+                    status?.base == nil ? page : page.withoutOlderHistory,
+                    network: gateway.network.name, site: site, for: request)
+            case .redirect(let path): return PageResponse.redirect(to: path)
             }
         }
     }

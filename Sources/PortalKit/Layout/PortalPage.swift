@@ -34,7 +34,12 @@ package struct PortalPage: Sendable {
         }
         let stall: HTML = tr(
             "The network cannot confirm transactions at the moment. Changes wait until it resumes.")
-        let banner: HTML = visitor.isNetworkStalled ? .notice(stall, .waiting) : .empty
+        var banner: HTML = visitor.isNetworkStalled ? .notice(stall, .waiting) : .empty
+        if visitor.nodeLacksHistory {
+            let gap: HTML = tr(
+                "This portal lacks older history, so lists, sums and exports may be incomplete.")
+            banner += .notice(gap, .waiting)
+        }
         let navigation = Navigation(visitor: visitor, current: menu)
         return HTML.document(
             title: title, head: head, hasSidebar: true,

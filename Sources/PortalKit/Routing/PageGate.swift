@@ -109,6 +109,7 @@ package struct PageGate: Sendable {
 
     private func visitor(_ cookie: String) async throws -> Visitor? {
         guard var visitor = try await authenticator.visitor(cookie) else { return nil }
+        visitor.nodeLacksHistory = pages.node.lacksHistory
         // A busy node must not fail a page for the sake of its banner and menu.
         visitor.isNetworkStalled = (try? await pages.node.ledger.isStalled()) ?? false
         if !visitor.isClient, visitor.roles.contains(.admin) {

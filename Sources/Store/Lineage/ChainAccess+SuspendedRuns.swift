@@ -34,7 +34,7 @@ extension ChainAccess {
     func suspensionFacts(in range: DRECRange, _ recalls: RecallReader) throws -> [Standing.Fact] {
         try suspendedRuns(meeting: range).flatMap { subject, run -> [Standing.Fact] in
             guard case .device(let device) = OversightSubject(sql: subject) else {
-                return [.verdict(.doubted, run), .note(.producerSuspended, run)]
+                return try factsOfSuspendedProducer(in: run)
             }
             let unknown: [DRECRange] = try earlierDRECs(in: run)
             let notes: [Standing.Fact] =
@@ -48,6 +48,17 @@ extension ChainAccess {
             return notes + [run].subtracting([decided]).map { .verdict(.doubted, $0) }
                 + [decided].subtracting(recalled).map { .note(.madeGood, $0) }
         }
+    }
+
+    /// Only a reservation's project mixes producers, so only there can a snapshot hide the source.
+    private func factsOfSuspendedProducer(in run: DRECRange) throws -> [Standing.Fact] {
+        let project: ProtoProjectValue? = try message(
+            ProtoProjectValue.self, for: .project(run.series.project))
+        let unknown: [DRECRange] = try project?.kind == .reservation ? earlierDRECs(in: run) : []
+        let notes: [Standing.Fact] =
+            unknown.map { .note(.sourceUnknown, $0) }
+            + [run].subtracting(unknown).map { .note(.producerSuspended, $0) }
+        return [.verdict(.doubted, run)] + notes
     }
 
     /// The D-RECs that one suspension puts in doubt, or all suspensions.
@@ -201,6 +212,9 @@ extension ChainAccess {
             EXISTS (SELECT 1 FROM account_device AS own
                 WHERE own.account = ?5 AND own.device = placement.device)
             """
+        let earlier: EarlierSources = EarlierSources(self) {
+            try lastRevision(of: $0)?.value.owner == producer.rawValue
+        }
         var found: [DRECRange] = []
         try forEachLeaf(of: .series) { key, bytes in
             let issued: UInt64 = try decode(ProtoSeriesValue.self, bytes, key).issuedWattHours
@@ -209,6 +223,7 @@ extension ChainAccess {
             else { return }
             if project.kind == .reservation {
                 found += try drecs(in: range, where: isOwnDevice, [producer.sql])
+                found += try earlier.drecs(in: range)
             } else if project.owner == producer.rawValue {
                 found.append(range)
             }

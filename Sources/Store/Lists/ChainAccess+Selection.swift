@@ -177,6 +177,7 @@ extension ChainAccess {
         filter.offTaker = origin.offTaker?.rawValue
         let kinds: [Int] = filter.deviceKind.map { [$0] } ?? []
         let offTakers: [Int] = filter.offTaker.map { [$0] } ?? []
+        let earlier: EarlierSources? = earlierSources(otherThan: kinds, offTakers: offTakers)
         var runs = MatchingRuns(wanted: count, after: after)
         var pages = 0
         let standing = StandingReader(self, at: time)
@@ -194,7 +195,7 @@ extension ChainAccess {
                     .flatMap(\.standing.parts).filter { $0.verdict == .available }.map(\.range)
                     .merged
                 for part in try available.flatMap({
-                    try wholly(kinds: kinds, offTakers: offTakers, in: $0)
+                    try wholly(kinds: kinds, offTakers: offTakers, in: $0, earlier)
                 }) {
                     guard runs.add(part) else { return runs.page }
                 }
@@ -228,8 +229,20 @@ extension ChainAccess {
         return LotPosition(series: position.series, serial: DRECSerial(max(first, 1) - 1))
     }
 
+    /// Nil if all kinds and off-takers are wanted.
+    func earlierSources(otherThan kinds: [Int], offTakers: [Int]) -> EarlierSources? {
+        guard !kinds.isEmpty || !offTakers.isEmpty else { return nil }
+        return EarlierSources(self) { device in
+            guard let details = try lastRevision(of: device)?.value.details else { return true }
+            let hasKind: Bool = kinds.isEmpty || kinds.contains(details.kind.rawValue)
+            return !hasKind || !(offTakers.isEmpty || offTakers.contains(details.offTaker.rawValue))
+        }
+    }
+
     /// The parts of a range that have no energy of others.
-    func wholly(kinds: [Int], offTakers: [Int], in range: DRECRange) throws -> [DRECRange] {
+    func wholly(kinds: [Int], offTakers: [Int], in range: DRECRange, _ earlier: EarlierSources?)
+        throws -> [DRECRange]
+    {
         var others: [ClosedRange<UInt64>] = []
         let wishes: [(Facet, [Int], [Int])] = [
             (.deviceKind, kinds, ProtoDeviceKind.allCases.map(\.rawValue)),
@@ -240,15 +253,8 @@ extension ChainAccess {
                 others += try runs(facet, value, in: range)
             }
         }
-        func isOther(_ device: DeviceID) throws -> Bool {
-            guard let details = try lastRevision(of: device)?.value.details else { return true }
-            let hasKind: Bool = kinds.isEmpty || kinds.contains(details.kind.rawValue)
-            return !hasKind || !(offTakers.isEmpty || offTakers.contains(details.offTaker.rawValue))
-        }
-        if !kinds.isEmpty || !offTakers.isEmpty {
-            for part in try earlierDRECs(in: range, possiblyOf: isOther) {
-                others.append(part.first.rawValue...part.last.rawValue)
-            }
+        for part in try earlier?.drecs(in: range) ?? [] {
+            others.append(part.first.rawValue...part.last.rawValue)
         }
         var parts: [DRECRange] = []
         var first = range.first.rawValue

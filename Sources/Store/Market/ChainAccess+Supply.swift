@@ -41,35 +41,36 @@ extension ChainAccess {
 
     /// The parts of ascending ranges that are wholly of accepted origins.
     package func parts(of ranges: [DRECRange], from origin: OriginFilter) throws -> [DRECRange] {
-        try self.ranges(ranges) {
+        let kinds: [Int] = origin.kinds.map(\.rawValue)
+        let offTakers: [Int] = origin.offTakers.map(\.rawValue)
+        let earlier: EarlierSources? = earlierSources(otherThan: kinds, offTakers: offTakers)
+        return try self.ranges(ranges) {
             origin.accepts(CountryCode($0.country)) && origin.accepts($0.effectiveGrade)
         }
         .filter { origin.accepts(vintage: $0.series.vintage) }
-        .flatMap {
-            try wholly(
-                kinds: origin.kinds.map(\.rawValue),
-                offTakers: origin.offTakers.map(\.rawValue),
-                in: $0)
-        }
+        .flatMap { try wholly(kinds: kinds, offTakers: offTakers, in: $0, earlier) }
     }
 
     package func withoutSuspendedDevices(_ ranges: [DRECRange]) throws -> [DRECRange] {
         let devices: [UInt64] = try suspendedDevices()
         guard !devices.isEmpty else { return ranges }
+        let suspended: Set<UInt64> = Set(devices)
+        let earlier: EarlierSources = EarlierSources(self) { suspended.contains($0.rawValue) }
         return try ranges.flatMap { range in
             try [range].subtracting(drecs(in: range, from: devices))
-                .subtracting(earlierDRECs(in: range) { devices.contains($0.rawValue) })
+                .subtracting(earlier.drecs(in: range))
         }
     }
 
     /// The parts of ascending ranges that have no energy of some devices.
     package func parts(of ranges: [DRECRange], without unwanted: DeviceRanges) throws -> [DRECRange]
     {
-        try ranges.flatMap { range in
+        let earlier: EarlierSources = EarlierSources(self) { unwanted.contains($0) }
+        return try ranges.flatMap { range in
             let found: [UInt64] = try devices(behind: range).filter(unwanted.contains).map(
                 \.rawValue)
             return try [range].subtracting(drecs(in: range, from: found))
-                .subtracting(earlierDRECs(in: range, possiblyOf: unwanted.contains))
+                .subtracting(earlier.drecs(in: range))
         }
     }
 

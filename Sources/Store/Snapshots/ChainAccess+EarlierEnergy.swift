@@ -11,18 +11,40 @@ extension ChainAccess {
         guard let energy = try earlierWattHours(of: series),
             let project = try message(ProtoProjectValue.self, for: .project(series.project))
         else { return nil }
+        let devices: [UInt64] = try recordedDevices(for: project).filter {
+            try fits(DeviceID($0), project)
+        }
+        return (energy, devices)
+    }
+
+    /// Whether a device that meets a condition may have given energy to a project.
+    func hasPossibleSource(of id: ProjectID, where isMeant: (DeviceID) throws -> Bool) throws
+        -> Bool
+    {
+        guard let project = try message(ProtoProjectValue.self, for: .project(id)) else {
+            return false
+        }
+        return try recordedDevices(for: project).contains {
+            try isMeant(DeviceID($0)) && fits(DeviceID($0), project)
+        }
+    }
+
+    private func recordedDevices(for project: ProtoProjectValue) throws -> [UInt64] {
         // A reservation's project belongs to the buyer, so any producer may have delivered to it.
-        let recorded: [UInt64] = try UInt64.fetchAll(
+        guard project.kind != .reservation else {
+            return try UInt64.fetchAll(db, sql: "SELECT device FROM device_total WHERE wh > 0")
+        }
+        return try UInt64.fetchAll(
             db,
             sql: """
                 SELECT device FROM account_device CROSS JOIN device_total USING (device)
-                WHERE (account = ? OR ?) AND wh > 0
-                """, arguments: [Int64(bitPattern: project.owner), project.kind == .reservation])
-        let devices: [UInt64] = try recorded.filter { id in
-            try lastRevision(of: DeviceID(id))?.value.details.country == project.country
-                && (project.kind != .reservation || baseline(of: DeviceID(id)).assignedUntil > 0)
-        }
-        return (energy, devices)
+                WHERE account = ? AND wh > 0
+                """, arguments: [Int64(bitPattern: project.owner)])
+    }
+
+    private func fits(_ device: DeviceID, _ project: ProtoProjectValue) throws -> Bool {
+        try lastRevision(of: device)?.value.details.country == project.country
+            && (project.kind != .reservation || baseline(of: device).assignedUntil > 0)
     }
 
     /// The D-RECs of a range whose sources this node does not know.
@@ -33,19 +55,12 @@ extension ChainAccess {
         return [part]
     }
 
-    /// The same if a device that meets a condition may be among the sources. Filters leave these
-    /// out, so that a node from a snapshot never sells energy of the wrong origin.
-    func earlierDRECs(in range: DRECRange, possiblyOf isMeant: (DeviceID) throws -> Bool) throws
-        -> [DRECRange]
-    {
-        let parts: [DRECRange] = try earlierDRECs(in: range)
-        guard !parts.isEmpty, let earlier = try earlierEnergy(of: range.series) else { return [] }
-        return try earlier.devices.contains { try isMeant(DeviceID($0)) } ? parts : []
-    }
-
     /// All earlier D-RECs that may have energy of a device.
     func earlierDRECs(possiblyOf device: DeviceID) throws -> [DRECRange] {
-        guard try base() != nil, let owner = try lastRevision(of: device)?.value.owner
+        guard try base() != nil, let owner = try lastRevision(of: device)?.value.owner,
+            try Bool.fetchOne(
+                db, sql: "SELECT wh > 0 FROM device_total WHERE device = ?", arguments: [device.sql]
+            ) == true
         else { return [] }
         var found: [DRECRange] = []
         try forEachLeaf(of: .series) { key, bytes in
@@ -53,9 +68,9 @@ extension ChainAccess {
             guard let range = DRECRange(series: key.series, touching: 0..<issued),
                 let project = try message(
                     ProtoProjectValue.self, for: .project(key.series.project)),
-                project.owner == owner || project.kind == .reservation
+                project.owner == owner || project.kind == .reservation, try fits(device, project)
             else { return }
-            found += try earlierDRECs(in: range) { $0 == device }
+            found += try earlierDRECs(in: range)
         }
         return found
     }
