@@ -31,11 +31,14 @@ struct BackupCommand: AsyncParsableCommand {
             }
         }
         var backup = try NodeBackup(settingsFile: config, to: target)
-        let manifest = try await BackupFile.filling(directory) {
-            do { return try await backup.write(keys: keys, replaying: replay) } catch {
-                LastBackup.note(problems: ["\(error)".singleLine], in: backup.data)
-                throw error
+        let manifest: BackupManifest
+        do {
+            manifest = try await BackupFile.filling(directory) {
+                try await backup.write(keys: keys, replaying: replay)
             }
+        } catch {
+            LastBackup.note(problems: ["\(error)".singleLine], in: backup.data)
+            throw error
         }
         LastBackup.note(problems: manifest.problems ?? [], in: backup.data)
         if json { Output.json(manifest.json) } else { describe(manifest) }

@@ -95,6 +95,18 @@ def test_mail_a_source_a_lost_key_and_an_old_backup_raise_alerts(site):
         poll(alerts, lambda: expected & alerts() == {"DrecMailFails", "DrecSourceFails"})
 
 
+def test_an_unusable_backup_directory_and_a_missing_portal_are_reported(site):
+    poll("the files are on record",
+         lambda: "portal.sqlite" in pathlib.Path(site.node.directory, "files.json").read_text())
+    site.node.stop()
+    site.drec("node", "backup", f"{site.node.configuration}/monday", "--config", site.node.configuration, code=2)
+    pathlib.Path(site.node.directory, "portal/portal.sqlite").unlink()
+    site.start()
+    status = await_kinds(site, "backup", "file")
+    assert "cannot be written" in status
+    assert "run drec node restore" in status
+
+
 def test_a_damaged_portal_is_named_and_the_backup_still_saves_the_chain(site):
     site.node.stop()
     [(page,)] = site.change_file("SELECT rootpage FROM sqlite_master WHERE name = 'person'")
