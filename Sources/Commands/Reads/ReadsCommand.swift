@@ -108,7 +108,17 @@ struct ReadsCommand: AsyncParsableCommand {
                 if !signing.node.json { sayWhatIsLeft(reasons.count, refused, reads) }
             }
             printer.summarise(totals, of: reads, replaces: replace)
-            guard totals.refused == 0 else { throw ExitCode(1) }
+            guard totals.refused == 0 else {
+                await noteMissingHistory(of: signer.client)
+                throw ExitCode(1)
+            }
+        }
+
+        private func noteMissingHistory(of client: NodeClient) async {
+            guard let history = try? await client.get(.status).history else { return }
+            Output.note(
+                "This node lacks the readings before entry \(history.firstEntry). To repeat or "
+                    + "replace those, use a node with the whole history.")
         }
 
         private func sayWhatIsLeft(_ count: Int, _ path: String, _ reads: ReadFile) {

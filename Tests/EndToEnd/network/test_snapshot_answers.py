@@ -1,6 +1,7 @@
 """A node that began from a snapshot answers like a full node, or says that it lacks history."""
 
 import json
+import pathlib
 import re
 import urllib.parse
 import urllib.request
@@ -9,6 +10,7 @@ import pytest
 
 from harness import processes
 from harness.cluster import Node
+from harness.portal_client import Client
 from harness.portal_cluster import PortalCluster
 from harness.sales import invoice_options
 
@@ -39,6 +41,63 @@ def build(site):
                                 "period": "2025"}, "redemption")
     site.drec("device", "suspend", "D2", "--reason", "falseData", *initiative)
     return pages
+
+
+def add_faults(site):
+    """A second producer corrects a day, has a device recalled, serves a reservation and is suspended."""
+    initiative = ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"]
+    buyer = ["--key", f"{site.network.directory}/buyer.key", "--account", site.buyer]
+
+    def register(kind, name):
+        key = f"{site.folder}/{name}.key"
+        said = site.drec("account", "register", "--kind", kind, "--name", name, "--country", "IND", "--new-key", key,
+                         *initiative).stdout
+        return ["--key", key, "--account", said.split()[0]]
+
+    def last_entry():
+        return str(site.node.await_status()["logSize"] - 1)
+
+    def submit(device, watt_hours, *options):
+        file = pathlib.Path(site.folder, "day.csv")
+        file.write_text(f"device,start,end,wh\n{device},2025-05-01,2025-05-02,{watt_hours}\n")
+        site.drec("readings", "submit", file, *options, *producer)
+
+    producer = register("developer", "Producer")
+    reviewers = [register("auditor", name) for name in ("First", "Second")]
+    for name, latitude in ("farm", "21.1"), ("shop", "22.1"):
+        site.drec("device", "register", "--external-id", name, "--capacity-kw", "20", "--country", "IND",
+                  "--commissioned", "2021-03-01", "--latitude", latitude, "--longitude", "79.1", *producer)
+    site.drec("reservation", "ask", "--devices", "D5", "--kwh", "20", "--from", "2025-01-01", "--through",
+              site.node.await_status()["headTime"][:10], *buyer)
+    site.drec("reservation", "accept", last_entry(), *producer)
+    submit("shop", 20_000)
+    submit("farm", 30_000)
+    submit("farm", 25_000, "--replace")
+    site.drec("recall", "open", "D4", "--from", "2025-01-01", "--note", "No plant", *reviewers[0])
+    site.drec("recall", "confirm", last_entry(), "--yes", *reviewers[1])
+    site.drec("account", "suspend", producer[3], "--reason", "falseData", *initiative)
+
+
+def check_standings(full, late):
+    """A notice about missing history is no excuse for calling faulty energy good."""
+    found = set()
+    for lot in full.pages("/v1/lots"):
+        path = f"/v1/drecs/{lot['range'].split('..')[0]}"
+        right, given = full.ask(path), late.ask(path)
+        found.add(right["standing"])
+        assert given["standing"] in (right["standing"], "doubted"), path
+        assert given["standing"] == right["standing"] or "sourceUnknown" in json.dumps(given), path
+    assert found >= {"available", "doubted", "frozen", "withdrawn"}
+
+
+def check_pages(site, late):
+    for path in "/", "/accounts/A2", "/devices/D4", "/lots", "/redemptions":
+        assert [b"lacks older history" in node.get(path)[1] for node in (site.node, late)] == [False, True], path
+    person = Client(late.settings()["portal"]["port"])
+    link = site.network.drec("portal", "invite", "Bo", "--config", late.configuration, *site.ledger.developer,
+                             node=late)
+    person.join(link.stdout.strip(), "bob")
+    assert ["lacks older history" in user.ask("GET", "/my")[2] for user in (site.person, person)] == [False, True]
 
 
 def paths(full):
@@ -79,9 +138,7 @@ def differences(right, given, place=""):
         yield f"{place}: {str(right)[:150]} became {str(given)[:150]}"
 
 
-def test_every_route_is_right_or_names_the_missing_history():
-    site = PortalCluster(1)
-    whole, split = reversed(build(site))
+def start_from_snapshot(site):
     snapshot = f"{site.folder}/all.snapshot"
     site.drec("node", "snapshot", "create", "--config", site.node.configuration, snapshot)
     peers = site.network.nodes[1].settings()["peers"]
@@ -95,10 +152,18 @@ def test_every_route_is_right_or_names_the_missing_history():
     with open(f"{site.folder}/readers", "w", encoding="utf-8") as file:
         file.write(key)
     site.node.write(profileReaders=file.name)
-    late.write(profilesFrom="authority-0")
+    late.write(profilesFrom="authority-0", portal={"port": processes.free_port()})
     site.start()
     site.network.nodes.append(late)
     late.start()
+    return late
+
+
+def test_every_route_is_right_or_names_the_missing_history():
+    site = PortalCluster(1)
+    whole, split = reversed(build(site))
+    add_faults(site)
+    late = start_from_snapshot(site)
     processes.poll(late.said, lambda: late.is_ready() and late.get(f"/v1/pages/{split}")[0] == 200
                    and late.get(f"/v1/pages/{whole}")[0] == 200)
 
@@ -122,5 +187,11 @@ def test_every_route_is_right_or_names_the_missing_history():
                      if not line.startswith((".log.checkpoint", ".sha256"))}
             if found:
                 wrong[path] = sorted(found)
+    check_standings(site.node, late)
+    check_pages(site, late)
+    correction = pathlib.Path(site.folder, "correction.csv")
+    correction.write_text("device,start,end,wh\nmill,2024-01-18,2024-01-19,7000\n")
+    said = site.network.drec("readings", "submit", correction, "--replace", *site.ledger.developer, node=late, code=1)
+    assert "use a node with the whole history" in said.stderr
     site.network.close()
     assert not wrong, json.dumps(wrong, indent=1)
