@@ -85,6 +85,12 @@ def test_invoices_earnings_and_claims_outlast_the_only_member_that_could_read_th
     call(site.person, site.token, f"{base}/claim-redeem", claim=claim["id"], fingerprint=claim["plan"]["fingerprint"])
     assert settled(site.person, site.token, claim)["stage"] == "reported"
 
+    # A suspension stops neither the copying of an appeal nor the recovery of older documents.
+    initiative = ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"]
+    drec(lost, "account", "suspend", site.buyer, *initiative)
+    appeal = str(drec(lost, "document", "send", "--to", "A1", "--subject", "Our appeal", "--note", "Why?",
+                      *buyer)["number"])
+
     await_copies(lost)
     secrets = [b"Hafenstrasse", b"Hidden-site", b"KCB-1234", invoice.read_bytes()[5_000:5_032]]
     for node in other, *rest:
@@ -99,6 +105,8 @@ def test_invoices_earnings_and_claims_outlast_the_only_member_that_could_read_th
         folder = pathlib.Path(site.folder, f"saved at {node}")
         drec(node, "document", "show", str(number), "--save", folder, *signer)
         assert {file.read_bytes() for file in folder.iterdir()} == {invoice.read_bytes()}
+    for node, signer in (other, buyer), (rest[1], initiative):
+        assert "Our appeal" in json.dumps(drec(node, "document", "show", appeal, *signer))
     person = join(site, other, "ann", seller)
     assert "School" in person.ask("GET", "/my/reports")[2]
     token = person.token()
