@@ -66,6 +66,10 @@ class SourceTests(unittest.TestCase):
         self.pass_days(1, site)
         self.assertIn("Up to date", source.wait())
         self.assertComplete(site)
+        new = portal.plant(cloud, 0)
+        source.do("fetch")
+        source.link(0, new)
+        self.assertEqual((cloud.requests[-1].sites, cloud.requests[-1].days), ([new.id], [portal.ago(1)]))
 
     def test_a_daily_quota_holds_across_kills_and_the_estimate_comes_true(self):
         self.pass_days(1)
