@@ -1,6 +1,8 @@
 """Times one account's pages and uploads while another account and a visitor send all that they can.
 
     DREC=.build/release/drec PYTHONPATH=Tests/EndToEnd python Tests/EndToEnd/portal/measure_crowding.py [SECONDS]
+
+The time runs from the first refusal of an attacker. With 0 seconds, one round only checks that everything succeeds.
 """
 
 import collections
@@ -20,6 +22,7 @@ import time
 from harness.document_author import DocumentAuthor
 from harness.portal_client import PASSWORD, Client
 from harness.portal_cluster import PortalCluster
+from harness.processes import PATIENCE
 from harness.sales import pdf
 from harness.settings import ROOT
 
@@ -63,17 +66,19 @@ def attacks(site, paths, signer):
         lambda: author.commit("request", [os.urandom(32)], [site.account])[0]["status"]]
 
 
-def attack(kinds, seconds, results):
-    # Real attackers would bring their own processors.
-    os.nice(19)
-    end, statuses = time.monotonic() + seconds, collections.Counter()
+def attack(kinds, niceness, refused, stop, results):
+    os.nice(niceness)
+    statuses = collections.Counter()
 
     def repeat(send):
-        while time.monotonic() < end:
+        while not stop.is_set():
             try:
-                statuses[send()] += 1
+                status = send()
             except (OSError, KeyError):
-                statuses["cut off"] += 1
+                status = "cut off"
+            statuses[status] += 1
+            if status == 429:
+                refused.set()
 
     threads = [threading.Thread(target=repeat, args=(kinds[number % len(kinds)],)) for number in range(THREADS)]
     for thread in threads:
@@ -84,13 +89,13 @@ def attack(kinds, seconds, results):
 
 
 def work(site, seconds):
-    """The median milliseconds of each page and upload of the honest account."""
+    """The median milliseconds of each page and upload of the honest account, over at least one round."""
     times, end, keys = collections.defaultdict(list), time.monotonic() + seconds, itertools.count(time.time_ns())
     site.day = site.day.replace(year=2022) if site.day.year == 2024 else site.day
     steps = {path: lambda path=path: site.person.ask("GET", path)[0] for path in PAGES}
     steps["readings"] = lambda: site.finish("readings", site.new_readings(1), str(next(keys)))[0]
     steps["preview"] = lambda: site.person.ask("GET", site.person.upload(site.new_readings(1))[1])[0]
-    while time.monotonic() < end:
+    while not times or time.monotonic() < end:
         for name, step in steps.items():
             start = time.monotonic()
             assert step() == 200, name
@@ -104,9 +109,13 @@ def disk(site):
 
 
 def main(seconds):
+    # Real attackers would bring their own processors. But beside other tests they would starve at a low priority.
+    niceness = 19 if seconds else 0
     site = PortalCluster(1)
     site.node.stop()
-    site.node.write(portal={"port": site.port, "sponsor": "A1"})
+    # A slow machine takes minutes to use up the usual shares.
+    shares = {} if seconds else {"shares": {"documents": 3}}
+    site.node.write(portal={"port": site.port, "sponsor": "A1"}, **shares)
     site.start()
     resource.prlimit(site.node.process.pid, resource.RLIMIT_DATA, (2 << 30, 2 << 30))
     key = f"{site.folder}/mal.key"
@@ -114,12 +123,19 @@ def main(seconds):
                      "--account", "A1", "--key", f"{site.network.directory}/keys/initiative.key",
                      "--new-key", key).stdout
     paths, results = routes(site), multiprocessing.Queue()
-    attackers = [multiprocessing.Process(target=attack, args=(attacks(site, paths, signer), seconds, results))
+    refused = multiprocessing.Event()
+    stop = multiprocessing.Event()
+    attackers = [multiprocessing.Process(target=attack, daemon=True,
+                                         args=(attacks(site, paths, signer), niceness, refused, stop, results))
                  for signer in (["--key", key, "--account", said.split()[0]], None)]
     idle, before = work(site, seconds / 10), disk(site)
     for attacker in attackers:
         attacker.start()
-    busy = work(site, seconds)
+    try:
+        assert refused.wait(PATIENCE), "no attacker reached a limit"
+        busy = work(site, seconds)
+    finally:
+        stop.set()
     print("responses to the attackers:", json.dumps([results.get() for _ in attackers]))
     for name in idle:
         print(f"{name:20} {idle[name]:6.1f} ms idle {busy[name]:7.1f} ms crowded {busy[name] / idle[name]:5.1f} times")

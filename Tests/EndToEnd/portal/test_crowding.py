@@ -13,7 +13,7 @@ from harness.processes import PATIENCE
 @pytest.mark.heavy
 def test_every_page_and_upload_of_an_honest_account_succeeds():
     script = pathlib.Path(__file__).with_name("measure_crowding.py")
-    done = subprocess.run([sys.executable, script, "3"], capture_output=True, text=True, timeout=PATIENCE, check=False,
-                          env={**os.environ, "PYTHONPATH": str(script.parent.parent)})
+    done = subprocess.run([sys.executable, script, "0"], capture_output=True, text=True, timeout=2 * PATIENCE,
+                          check=False, env={**os.environ, "PYTHONPATH": str(script.parent.parent)})
     assert done.returncode == 0, done.stderr
     assert '"429"' in done.stdout
