@@ -78,6 +78,7 @@ extension ReadChoice {
         case .unit: \.unit
         case .dates: \.dates
         case .decimal: \.decimal
+        case .sheet: \.sheet
         case .column, .only: nil
         }
     }

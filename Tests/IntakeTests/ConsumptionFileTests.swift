@@ -158,10 +158,11 @@ struct ConsumptionFileTests {
         #expect(result(try String(contentsOfFile: path, encoding: .utf8)).contains("with the sun"))
     }
 
-    @Test("flows and tariffs are added up only on request")
+    @Test("exports are left out, and tariffs are added up only on request")
     func questions() {
         let flows = "date,type,wh\n2026-01-01,Import,3\n2026-01-02,Export,4"
-        #expect(result(flows).contains("rows that are consumption"))
+        #expect(result(flows) == "Site 2026-01-01T00 24:3")
+        #expect(result(flows + "\n2026-01-03,X7,4").contains("rows that are consumption"))
         #expect(result(flows) { $0.only = [("type", "Import")] } == "Site 2026-01-01T00 24:3")
         let rates = "date,Peak Wh,Off-peak Wh\n2026-01-01,3,4"
         #expect(result(rates).contains("which column is the consumption"))

@@ -91,4 +91,28 @@ struct CounterTests {
         #expect(items.compactMap(\.problem).map(\.line) == [2])
         #expect(items.compactMap(\.value).first?.nanoWattHours.wattHours.rawValue == 5_010)
     }
+
+    @Test(
+        "A day's counter has restarted only if it goes on from the lower value",
+        arguments: [
+            ([0, 0, 0, 130, 139, 144], 144), ([0, 10, 25, 34, 38, 39], 72 + 39),
+            ([95, 115, 144, 0, 0, 144], 144), ([95, 115, 144, 20, 144, 143], 144),
+        ], [7, 19])
+    func dips(afternoon: (values: [Int], total: Int), sunrise: Int) throws {
+        let morning = [1, 5, 14, 29, 49, 72]
+        let night = Array(repeating: 0, count: 12)
+        let usual = morning + [95, 115, 130, 139, 143, 150] + night
+        let values =
+            Array(repeating: 0, count: sunrise) + usual + morning + afternoon.values + night
+        let text = rows("Yield", from: newYear, values + usual, step: 3_600)
+        #expect(try TestFiles.wattHours(text) == 300 + afternoon.total)
+    }
+
+    @Test("A dip of a month's counter is no restart either")
+    func monthlyDip() throws {
+        let values = (20...31).map { $0 == 25 ? 0 : $0 * 10 } + (1...9).map { $0 * 10 }
+        let text = rows("Yield", from: newYear + 19, values)
+        #expect(try TestFiles.question(text) == .counterOrEnergy)
+        #expect(try TestFiles.wattHours(text) { $0.kind = .aggregate } == 400)
+    }
 }

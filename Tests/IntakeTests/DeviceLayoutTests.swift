@@ -205,4 +205,22 @@ extension DeviceLayoutTests {
         let problem = #expect(throws: RowProblem.self) { try devices(text) }
         #expect(problem?.message.description.contains("can be 2025-09-01 or 2025-01-09") == true)
     }
+
+    @Test(
+        "An unread column cannot hide a contradiction",
+        arguments: [
+            ("Technology", "Wind turbine", "refused"), ("Tecnología", "Biomasa", "refused"),
+            ("Category", "Hydro", "doubt"), ("Technology", "Solar-diesel hybrid", "doubt"),
+            ("Connection", "Grid-tied", "doubt"), ("Raccordé au réseau", "oui", "doubt"),
+            ("Off-grid", "no", "doubt"), ("Unit", "Wp", "doubt"), ("Technology", "Mono-Si", "fine"),
+            ("Connection", "Off-grid", "fine"), ("Village", "Wind Hill", "fine"),
+        ])
+    func unreadColumns(name: String, cell: String, expected: String) throws {
+        let text = """
+            name,lat,lon,country,kW,since,grid,\(name)
+            A,-1.15,36.96,KEN,5,2023-01-15,false,\(cell)
+            """
+        let row = try #require(try TestFiles.devices(text).first).value
+        #expect(row.map { $0.doubts.isEmpty ? "fine" : "doubt" } ?? "refused" == expected)
+    }
 }

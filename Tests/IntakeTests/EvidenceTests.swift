@@ -276,4 +276,28 @@ struct EvidenceTests {
         }
         #expect(try starts(["Lunas", "Gagal"], only: [("status", "lunas")]) == [2])
     }
+
+    @Test("A copy or a running sum needs no question, unless it is a part or differs in any row")
+    func repeatedColumns() throws {
+        let sums = days(
+            "Date,Ertrag (Wh),Gesamtertrag (kWh)", "210,9.210", "190,9.400", "225,9.625")
+        #expect(try TestFiles.wattHours(sums) == 625)
+        let equal = (0..<400).map { day in
+            let time = Date(timeIntervalSince1970: Double(19_000 + day) * 86_400).ISO8601Format()
+            return "\(time),\(2 + day % 2),\(2 + day % 2)\n"
+        }.joined()
+        let header = "Date,Yield (Wh),Production (Wh)\n"
+        #expect(try TestFiles.wattHours(header + equal) == 1_000)
+        for text in ["Date,PV1 (Wh),PV2 (Wh)\n" + equal, header + equal + "2026-01-01,2,9\n"] {
+            guard case .column = try TestFiles.question(text) else {
+                throw TestFiles.Unexpected(text)
+            }
+        }
+    }
+
+    @Test("A counter that rises by the consumption is not suggested")
+    func importCounter() throws {
+        let text = days("Date,Index (Wh),Consommation (Wh)", "520,20", "550,30", "565,15")
+        #expect(try TestFiles.question(text).problem.answers.map(\.value) == [nil])
+    }
 }

@@ -139,4 +139,36 @@ struct LayoutTests {
         let weeks = try survey("Date,Wh\n2026-03-02,140\n2026-03-09,133\n2026-03-16,139\n")
         #expect(weeks.biggestDay(.energy).rawValue == 20)
     }
+
+    @Test(
+        "The hour may be a number, a word or a row, or stand beside the full time",
+        arguments: [
+            "Date,Hour ending,Yield\n2026-03-13,12,2\n2026-03-13,13,1",
+            "Date,Heure,Yield\n13/03/2026,11h00,2\n13/03/2026,12h00,1",
+            "Time,Yield\n3/13/2026 11 AM,2\n3/13/2026 12 PM,1",
+            "Date,Time,Yield\n2026-03-13 00:00,11:00,2\n2026-03-13 00:00,12:00,1",
+            "Time,Stamp,Yield\n11:00,2026-03-13 11:00,2\n12:00,2026-03-13 12:00,1",
+            "Time,13.03.2026,14.03.2026\n11:00,2,\n12:00,1,",
+            "Interval end,Yield\n2026-03-13 12:00,2\n2026-03-13 13:00,1",
+        ])
+    func hours(text: String) throws {
+        #expect(try windows(text) == ["03-13T11:00/03-13T12:00", "03-13T12:00/03-13T13:00"])
+    }
+
+    @Test("The first thousands of rows settle the dates and numbers of later ones")
+    func lateAmbiguity() throws {
+        let early = (0..<2_000).map { "d\($0);13/03/2026;0,5\n" }.joined()
+        let text = "Device;Date;Yield (kWh)\n" + early + "late;01/04/2026;1,021\n"
+        let last = try #require(try TestFiles.reads(text).last).get()
+        #expect(last.start?.description == "2026-04-01T00:00:00Z")
+        #expect(last.nanoWattHours.wattHours.rawValue == 1_021)
+    }
+
+    @Test("Numbered devices of one day are devices, and a month's last day alone is a day")
+    func fleet() throws {
+        let text = "id,Date,Yield (Wh)\n1,2026-01-31,5\n2,2026-01-31,6\n"
+        let reads = try TestFiles.reads(text).map { try $0.get() }
+        #expect(reads.map(\.externalID.text) == ["1", "2"])
+        #expect(reads.allSatisfy { $0.start?.description == "2026-01-31T00:00:00Z" })
+    }
 }

@@ -172,5 +172,6 @@ extension OpenAPI {
         "only": .text("`COLUMN=TEXT`: read only the rows that have this text."),
         "dates": .described(.words(["dmy", "mdy"]), "The order of day and month."),
         "decimal": .described(.words(["point", "comma"]), "The decimal mark."),
+        "sheet": .text("The sheet of a workbook."),
     ]
 }

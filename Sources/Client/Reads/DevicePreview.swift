@@ -12,12 +12,15 @@ package struct DevicePreview {
     private let isUTC: Bool
     /// Another device with the very same values.
     private let double: ExternalID?
+    /// Nil if the file states its unit, which must then be corrected in the file.
+    private let unitRemedy: Remedy?
 
     package init(
         _ id: ExternalID, _ series: SeriesSurvey, in file: ReadFile, device: ResolvedDevice?
     ) {
         (self.id, self.series, self.device) = (id, series, device)
         (kind, isUTC, double) = (file.kind(of: id), file.isUTC, file.doubles[id])
+        unitRemedy = file.statesUnit ? nil : .set(.unit)
     }
 
     package var wattHours: UInt64 { series.energy(kind).rawValue }
@@ -53,7 +56,7 @@ package struct DevicePreview {
                     : Phrase(
                         "{energy} kWh in a day are more than the device can generate.",
                         ["energy": energy]),
-                Phrase("Is one row wrong, or the unit?"), remedy: .set(.unit))
+                Phrase("Is one row wrong, or the unit?"), remedy: unitRemedy)
         }
         if isUTC, kind == .energy,
             let percent = series.nightPercent(longitude: Double(device.longitudeHundredths) / 100),
@@ -66,7 +69,7 @@ package struct DevicePreview {
         }
         if tenths == 0, bestDayWattHours < device.capacityWatts / 100 {
             return ImportProblem(
-                Phrase("It generates very little: is the unit right?"), remedy: .set(.unit))
+                Phrase("It generates very little: is the unit right?"), remedy: unitRemedy)
         }
         return series.missing.map { count, first in
             ImportProblem(

@@ -1,6 +1,6 @@
 package import Intake
 import Ledger
-import Localization
+package import Localization
 import Primitives
 import Wire
 
@@ -17,6 +17,7 @@ package struct ReadChoices: Codable, Equatable, Sendable {
     package var only: [String]
     package var dates: String?
     package var decimal: String?
+    package var sheet: String?
 
     /// The roles that the user gave to columns, by index.
     package var roles: [Int: ColumnRole]?
@@ -24,11 +25,15 @@ package struct ReadChoices: Codable, Equatable, Sendable {
     package var servesClients: Bool?
     /// Whether attested devices share their entries.
     package var groupsEvidence: Bool?
+    /// The code of the language for the list of refused rows; nil if a program sent the file.
+    package var languageCode: String?
+
+    package var language: Language? { languageCode.flatMap { Language(code: $0) } }
 
     package init(
         device: String? = nil, timestamp: String? = nil, interval: String? = nil,
         timeZone: String? = nil, kind: String? = nil, unit: String? = nil, columns: [String] = [],
-        only: [String] = [], dates: String? = nil, decimal: String? = nil
+        only: [String] = [], dates: String? = nil, decimal: String? = nil, sheet: String? = nil
     ) {
         self.device = device
         self.timestamp = timestamp
@@ -40,6 +45,7 @@ package struct ReadChoices: Codable, Equatable, Sendable {
         self.only = only
         self.dates = dates
         self.decimal = decimal
+        self.sheet = sheet
     }
 
     /// - Throws: ``Intake/IntakeError/invalidOption(_:reason:)``.
@@ -53,18 +59,19 @@ package struct ReadChoices: Codable, Equatable, Sendable {
         }
         options.timestampMeans =
             try pick(timestamp, .timestamp, ReadOptions.TimestampMeaning.allCases, \.rawValue)
-            ?? .start
         options.intervalSeconds = interval.map { UInt64(decimal: $0) ?? 0 }
         options.timeZone = try ReadOptions.timeZone(named: timeZone ?? "")
         options.kind = try pick(kind, .kind, [ProtoReadKind.history, .delta, .aggregate]) {
             "\($0)"
         }
         if let unit {
-            guard let known = EnergyUnit(unit) else {
+            options.unit = EnergyUnit(unit)
+            options.convertedUnit = ConvertedUnit(unit)
+            guard options.unit != nil || options.convertedUnit != nil else {
                 throw .invalidChoice(.unit, unit, among: EnergyUnit.allCases.map(\.symbol))
             }
-            options.unit = known
         }
+        options.sheet = sheet
         options.columns = columns
         for condition in only {
             let parts = condition.split(separator: "=", maxSplits: 1)
@@ -103,6 +110,7 @@ extension RecordedReads {
         _ table: TableFile, _ options: ReadOptions
     ) async throws -> ReadFile {
         var options = options
+        let table = try table.opening(sheet: options.sheet)
         if var payments = try PaymentFile(table, options) {
             try await PaymentEnergy(client).derive(&payments, &self)
             self.payments = payments.payments.reduce(into: [:]) {

@@ -24,7 +24,7 @@ extension ClaimCommand {
                 Example: drec claim plan use.csv --beneficiary "Acme Ltd" --year 2026 \
                 --policy hourly --account A3 --out acme-2026
                 """)
-        @Argument(help: "The consumption: CSV or a workbook.") var file: String
+        @Argument(help: "The consumption: CSV, a workbook or Green Button XML.") var file: String
         @Option(help: "The organisation that claims the energy.") var beneficiary: String
         @OptionGroup var period: ClaimedPeriod
         @Option(
@@ -69,7 +69,8 @@ extension ClaimCommand {
             let request: ClaimRequest = try ClaimRequest(
                 beneficiary: beneficiary, period: period.moments(), policy: chosen,
                 at: node.client.clock.now)
-            let (consumption, tables) = (try consumption(), try FactorTable.load(factors))
+            let consumption: ConsumptionFile = try consumption(of: request.year)
+            let tables: [FactorTable] = try FactorTable.load(factors)
             try NewFile.makePrivateDirectory(out)
             let folder: ClaimFolder = ClaimFolder(directory: out)
             if let restates { try folder.adopt(claimsAt: restates, for: request) }
@@ -97,11 +98,13 @@ extension ClaimCommand {
             return try ClaimPolicy(file: KeyFile.readFile(policy))
         }
 
-        private func consumption() throws -> ConsumptionFile {
+        private func consumption(of year: Int?) throws -> ConsumptionFile {
             let table: TableFile = try TableFile(path: file, sheet: reading.sheet)
             do {
+                var options: ReadOptions = try reading.options()
+                options.year = year
                 return try ConsumptionFile(
-                    table, reading.options(),
+                    table, options,
                     country: country.map { try Country.argument($0, "--country") })
             } catch let error as IntakeError {
                 throw ClientFailure.refused("nothing was planned: \(error.terminalText)")

@@ -64,7 +64,8 @@ struct PreviewReadsCommand: AsyncParsableCommand {
         if devices.count > Self.shownDevices {
             Output.line("and \((devices.count - Self.shownDevices).counted("more device"))")
         }
-        let command = "\(reads.submitCommand(for: file)) --account \(account) --key KEYFILE"
+        let command = reads.submitCommand(
+            for: file, adding: member.words + ["--account", "\(account)", "--key", "KEYFILE"])
         Output.line("Nothing was recorded. To record it: \(command)")
     }
 }

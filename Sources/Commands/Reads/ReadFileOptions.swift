@@ -9,7 +9,7 @@ import Wire
 struct ReadFileOptions: ParsableArguments {
     @Option(help: "The owner's id of the device, where the file names none.")
     var device: String?
-    @Option(help: "Whether a single timestamp is the window's start or end; default start.")
+    @Option(help: "Whether a single time is the window's start or end; default as the file shows.")
     var timestamp: String?
     @Option(
         help:
@@ -32,8 +32,7 @@ struct ReadFileOptions: ParsableArguments {
     var only: [String] = []
     @Option(help: "dmy or mdy: whether the day or the month comes first.") var dates: String?
     @Option(help: "comma or point: the decimal separator.") var decimal: String?
-    @Option(help: "Sheet of a workbook; default the first visible one with a table.") var sheet:
-        String?
+    @Option(help: "Sheet of a workbook; default the only one with dated values.") var sheet: String?
     @Option(
         name: .customLong("as"),
         help: "Options that drec readings preview --save stored under this name.")
@@ -56,7 +55,7 @@ struct ReadFileOptions: ParsableArguments {
             timeZone: timeZone ?? saved.timeZone, kind: kind ?? saved.kind,
             unit: unit ?? saved.unit, columns: column.isEmpty ? saved.column : column,
             only: only.isEmpty ? saved.only : only, dates: dates ?? saved.dates,
-            decimal: decimal ?? saved.decimal)
+            decimal: decimal ?? saved.decimal, sheet: sheet ?? saved.sheet)
     }
 
     /// Reads what a file is. Columns that bear the names of the owner's devices are theirs.
@@ -75,8 +74,9 @@ struct ReadFileOptions: ParsableArguments {
 
 extension ReadFile {
     /// The command that submits a file which is read as this one was.
-    func submitCommand(for path: String) -> String {
+    func submitCommand(for path: String, adding words: [String]) -> String {
         "drec readings submit \(path.shellWord)"
             + settledOptions.map { " \($0.choice.option) \($0.value.shellWord)" }.joined()
+            + words.map { " \($0.shellWord)" }.joined()
     }
 }

@@ -31,6 +31,7 @@ struct ReadSummary {
         case .energy:
             parts.append(amount + (reads.isDerived ? " derived from payments" : " in \(columns)"))
             if let length = reads.windowLength { parts.append("each row \(length)") }
+            if reads.isStampedAtEnd { parts.append("dated by its end") }
         case .counter:
             // A device's only value has nothing to rise from.
             let rise = rows > reads.series.count ? " that rises by \(amount)" : ""

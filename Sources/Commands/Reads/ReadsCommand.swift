@@ -3,6 +3,7 @@ import Catalogue
 import Client
 import Foundation
 import Intake
+import Localization
 import Primitives
 import Wire
 
@@ -103,7 +104,7 @@ struct ReadsCommand: AsyncParsableCommand {
             }
             bar.finish()
             if let refused, !reasons.isEmpty {
-                try Data(reads.text(of: reasons).utf8).write(
+                try Data(reads.text(of: reasons, for: .plain).utf8).write(
                     to: URL(fileURLWithPath: refused), options: .atomic)
                 if !signing.node.json { sayWhatIsLeft(reasons.count, refused, reads) }
             }
@@ -121,11 +122,25 @@ struct ReadsCommand: AsyncParsableCommand {
                     + "replace those, use a node with the whole history.")
         }
 
+        /// The options that decide where and how the remaining rows are recorded. The key is left
+        /// out, because a token's URI may contain its PIN.
+        private var keptWords: [String] {
+            var words: [String] = MemberOptions.words(
+                publicURL: signing.publicURL, memberURL: signing.memberURL)
+            if isDeferred { words.append("--defer") }
+            if replace { words.append("--replace") }
+            if groupEvidence { words.append("--group-evidence") }
+            if let carry { words += ["--carry", carry] }
+            if let corrects { words += ["--corrects", "\(corrects.rawValue)"] }
+            return words
+        }
+
         private func sayWhatIsLeft(_ count: Int, _ path: String, _ reads: ReadFile) {
-            let next =
-                reads.isDerived
-                ? "Correct them in the file of all payments, and submit that again."
-                : "When they are right: \(reads.submitCommand(for: path))"
+            var next = "When they are right: \(reads.submitCommand(for: path, adding: keptWords))"
+            if reads.needsAllRows {
+                let rows = reads.isDerived ? "payments" : "rows"
+                next = "Correct them in the file of all \(rows), and submit that again."
+            }
             Output.note(
                 "\(count.counted("refused row is", "refused rows are")) in \(path). \(next)")
         }

@@ -56,6 +56,14 @@ struct MemberOptions: ParsableArguments {
 
     var client: NodeClient { Output.client(publicURL: node.publicURL, memberURL: port.memberURL) }
 
+    /// The options that lead a suggested command to the same node.
+    var words: [String] { Self.words(publicURL: node.publicURL, memberURL: port.memberURL) }
+
+    static func words(publicURL: String, memberURL: String) -> [String] {
+        (publicURL == defaultPublicURL ? [] : ["--public", publicURL])
+            + (memberURL == defaultMemberURL ? [] : ["--member", memberURL])
+    }
+
     /// Whether both addresses are given, or neither: the usual member port belongs to the node on
     /// the usual public port, and not to another one.
     var isOfOneNode: Bool {

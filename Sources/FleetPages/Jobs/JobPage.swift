@@ -120,6 +120,7 @@ struct JobPage: VisitorPage {
     private func file(_ job: Job, _ values: FormValues) -> UploadedFile {
         var choices = ReadChoices(values, else: job.choices)
         if visitor.isClient { choices.servesClients = nil }
+        choices.languageCode = Language.current.code
         return UploadedFile(
             path: jobs.files.file(job.id), account: job.account, choices: choices,
             replaces: values["replace"] == "yes")

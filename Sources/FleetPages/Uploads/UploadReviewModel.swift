@@ -58,13 +58,17 @@ extension UploadReviewModel {
             }
         } catch var problem as ImportProblem {
             // The user's own choices may be at fault, and must stay open to change.
-            if problem.remedy == nil, file.choices.mapping != ReadChoices() {
+            if problem.remedy == nil,
+                file.choices.mapping != ReadChoices() || file.choices.sheet != nil
+            {
                 problem.remedy = .choose([])
             }
             content = .unread(
                 problem,
                 problem.remedy == nil
-                    ? nil : try await reader.outline(at: file.path, for: job.account))
+                    ? nil
+                    : try await reader.outline(
+                        at: file.path, sheet: file.choices.sheet, for: job.account))
         }
         self.init(
             job: job, choices: file.choices, content: content, replaces: file.replaces,

@@ -37,26 +37,42 @@ struct ColumnName {
         has(["lifetime", "cumulative", "totwhout", "etotal", "counter", "zählerstand", "odometer"])
     }
 
+    /// Whether a row's only time is called the end of its period.
+    var marksEnd: Bool { has(["end", "ending", "ended", "ende", "fin", "bis", "hasta", "he"]) }
+
     func has(_ some: Set<String>) -> Bool { !words.isDisjoint(with: some) }
 
     // MARK: Words
 
     static let start: Set = [
-        "start", "begin", "from", "von", "ab", "desde", "debut", "inicio", "od",
+        "start", "begin", "from", "von", "ab", "desde", "debut", "inicio", "od", "van", "fra",
+        "beginn", "beginning", "starting", "début",
     ]
-    static let end: Set = ["end", "until", "to", "bis", "hasta", "fin", "stop", "ende", "do"]
-    static let date: Set = ["date", "time", "timestamp", "datum", "fecha", "data", "day", "period"]
+    static let end: Set = [
+        "end", "until", "to", "bis", "hasta", "fin", "stop", "ende", "do", "tot", "til", "ending",
+    ]
+    static let date: Set = [
+        "date", "time", "timestamp", "datum", "fecha", "data", "day", "period", "datetime",
+        "horodate", "zeit", "zeitstempel", "zeitpunkt",
+    ]
+    /// Dates on which a row was edited or falls due.
+    static let bookkeeping: Set = ["revision", "modified", "due", "downloaded", "exported"]
     static let device: Set = [
         "device", "meter", "id", "serial", "sn", "inverter", "plant", "site", "system", "station",
         "entity", "logger", "geraet", "gerät", "zaehler", "zähler", "anlage", "wechselrichter",
-        "contador", "compteur", "zappi", "deviceexternalid", "externalid",
+        "contador", "compteur", "zappi", "deviceexternalid", "externalid", "usina", "planta",
+        "impianto", "centrale", "inversor", "onduleur", "omvormer", "medidor",
     ]
     /// What may name devices where no column says so.
     static let name: Set = [
         "name", "nom", "nombre", "naam", "nome", "installation", "instalacion", "instalación",
         "appareil", "equipment", "equipo", "équipement", "dispositivo",
     ]
-    static let unit: Set = ["unit", "units", "einheit", "uom", "unidad", "unite", "unité"]
+    static let customer: Set = ["customer", "client", "cliente", "kunde", "klant"]
+    static let unit: Set = [
+        "unit", "units", "einheit", "uom", "unidad", "unite", "unité", "eenheid", "unità",
+        "unidade", "enhet", "enhed", "jednostka", "maßeinheit",
+    ]
     static let direction: Set = ["direction", "flow", "richtung", "sens", "sentido", "register"]
     /// Something that happens at a time of day.
     static let event: Set = [
@@ -75,7 +91,8 @@ struct ColumnName {
         var word = ""
         var wasLower = false
         for character in text.replacing("kWh", with: " Kwh ").replacing("MWh", with: " Mwh ")
-            .replacing("kW", with: " Kw ").replacing("%", with: " percent ")
+            .replacing("kVA", with: " Kva").replacing("kW", with: " Kw ").replacing(
+                "%", with: " percent ")
         {
             let isWord = character.isLetter || character.isNumber || character == "°"
             if !isWord || (character.isUppercase && wasLower) {
@@ -96,6 +113,12 @@ struct ColumnName {
             }) {
                 words.replaceSubrange(place...place + 1, with: [first + second])
             }
+        }
+        for place in words.indices.reversed() where words[place].contains("watt") {
+            let spelled = [words[place...].prefix(2), words[place...place]]
+                .first { EnergyUnit($0.joined()) != nil }
+            guard let spelled, let unit = EnergyUnit(spelled.joined()) else { continue }
+            words.replaceSubrange(spelled.indices, with: [unit.rawValue])
         }
         let phrase = words.joined(separator: " ")
         // A register of SMA: all that went out of the inverter.

@@ -53,6 +53,11 @@ package struct ColumnOutline: Codable, Equatable, Sendable {
             columns[index].role =
                 file.columns.role(of: index) ?? assigned ?? Self.likelyRole(of: columns[index])
         }
+        if file.isStampedAtEnd, let time = file.columns.start?.column,
+            columns.indices.contains(time)
+        {
+            columns[time].role = .end
+        }
     }
 
     /// Equal for files with the same columns in the same order; nil without a header.

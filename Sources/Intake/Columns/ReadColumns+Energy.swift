@@ -21,12 +21,25 @@ extension ReadColumns {
         let chosen =
             try columns(named: options.columns).filter { options.roles[$0] == nil }
             + options.columns(as: .generation)
+        let days = daySlots(in: head, options)
+        // Naming one hour confirms them all, since a single hour is not the day's energy.
+        if let slots = days.first(where: { $0.energies.contains { chosen.contains($0.column) } }),
+            slots.meaning != .reactive
+        {
+            return take(slots)
+        }
         guard chosen.isEmpty else { return try take(chosen, head) }
         needsEvidence = true
         let label = try meaningOfRows(head, besides: taken, candidates)
-        if let slots = DaySlots(candidates.map(\.column.name.text)) {
-            energies = zip(candidates, slots.windows).map { Energy(column: $0.place, slot: $1) }
-            (uses, hasWindows) = ([], true)
+        if !days.isEmpty {
+            let possible = days.filter { [.generation, .energy].contains($0.meaning) }
+            guard possible.count == 1 else {
+                let uses = days.map {
+                    ColumnUse(name: names[$0.energies[0].column], meaning: $0.meaning)
+                }
+                throw .question(.column(uses, suggestion: []))
+            }
+            take(possible[0])
             guard let label, label != .generation else { return }
             throw .question(.column([ColumnUse(name: "the rows", meaning: label)], suggestion: []))
         }
@@ -37,8 +50,50 @@ extension ReadColumns {
             candidates.removeAll { $0.column.energyUnit == nil && $0.use.meaning.mayBeGeneration }
         }
         apply(label, to: &candidates)
+        let repeated = try compare(&candidates, head)
         uses = candidates.map(\.use)
-        try choose(among: candidates, options)
+        try choose(among: candidates.filter { !repeated.contains($0.place) }, options)
+    }
+
+    /// The sets of columns for the times of a day, if the rows are days.
+    func daySlots(in head: TableHead, _ options: ReadOptions) -> [DaySlots] {
+        guard let start, start.clock == nil else { return [] }
+        return DaySlots.all(
+            in: head, options, mayBeNumbered: !head.columns[start.column].hasTimeOfDay)
+    }
+
+    mutating func take(_ slots: DaySlots) {
+        energies = slots.energies
+        uses = []
+        hasWindows = true
+    }
+
+    /// Gives a counter the meaning of the flow by which it rises.
+    ///
+    /// - Returns: the columns that add nothing to another one that may be the generation.
+    private func compare(
+        _ candidates: inout [Candidate], _ head: TableHead
+    ) throws(IntakeError) -> Set<Int> {
+        let possible = candidates.filter { $0.use.meaning.mayBeGeneration && $0.device == nil }
+        let unnamed = possible.filter { $0.use.meaning != .generation }.map(\.place)
+        let flows = unnamed.isEmpty ? [] : candidates.filter(\.use.meaning.isOtherFlow)
+        var relations = try ColumnRelations((possible + flows).map(\.place), head, device: device)
+        for flow in flows {
+            for (index, counter) in candidates.enumerated()
+            where relations.runningSums.remove(.init(derived: counter.place, source: flow.place))
+                != nil && unnamed.contains(counter.place)
+            {
+                candidates[index].use = ColumnUse(name: counter.use.name, meaning: flow.use.meaning)
+            }
+        }
+        // "PV1" and "PV2", or "East" and "West", are parts even if they are equal.
+        let wholes = possible.filter {
+            !$0.column.name.hasUnknownWords && $0.column.name.terms.allSatisfy { $0.count > 1 }
+                && $0.column.name.numbered.isEmpty && $0.use.name == $0.column.name.text
+        }.map(\.place).sorted { !unnamed.contains($0) && unnamed.contains($1) }
+        let empty = unnamed.count < possible.count ? relations.empty.intersection(unnamed) : []
+        return relations.repeated(preferring: wholes).union(empty).intersection(
+            possible.map(\.place))
     }
 
     private func candidates(

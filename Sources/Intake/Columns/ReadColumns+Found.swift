@@ -16,15 +16,38 @@ extension ReadColumns {
             return !taken.contains(place) && column.energyUnit == nil && !column.texts.isEmpty
                 && !conditions.contains { $0.column == place }
         }
-        device =
-            try options.column(as: .device) ?? names.first {
-                head.columns[$0].name.has(ColumnName.device)
-            }
-            ?? names.first {
-                head.columns[$0].name.has(ColumnName.name) && head.columns[$0].numbers == 0
-            }
+        device = try options.column(as: .device) ?? findDevice(head, among: names)
         findTexts(head, besides: taken.union([device]))
         try findEnergies(head, options, besides: taken.union([device]))
+        try refuseOtherUnits(head)
+    }
+
+    private func findDevice(_ head: TableHead, among free: [Int]) -> Int? {
+        let named: [Int] = free.filter { place in
+            let column: TableHead.Column = head.columns[place]
+            // "Geração da usina" has energy.
+            return column.name.has(ColumnName.device)
+                && !(column.numbers > 0 && Vocabulary.generation.matches(column.name))
+        }
+        let texts: [Int] = free.filter { head.columns[$0].numbers == 0 }
+        let all: [Int] =
+            named + texts.filter { head.columns[$0].name.has(ColumnName.name) }
+            + free.filter { head.columns[$0].name.has(ColumnName.supplyPoint) }
+            + texts.filter { head.columns[$0].name.has(ColumnName.customer) }
+        return all.first { !numbersRows($0, head, beside: all) }
+    }
+
+    /// Whether a column called id differs in every row, although their times tell the rows apart.
+    func numbersRows(_ place: Int, _ head: TableHead, beside others: [Int]) -> Bool {
+        let names: Set<String> = ColumnName.device.union(ColumnName.site).subtracting(["id"])
+        let column: TableHead.Column = head.columns[place]
+        guard column.name.has(["id"]), !column.name.has(names),
+            column.numbers > 1 || head.rowCount > 3
+        else { return false }
+        func distinct(_ places: [Int?]) -> Int { Set(head.rows.map { places.map($0.text) }).count }
+        let time: [Int?] = [start?.column, start?.clock]
+        return distinct([place]) == head.rowCount && distinct(time) > 1
+            && distinct(time + [others.first { $0 != place }]) == head.rowCount
     }
 
     /// Finds the row filter and the columns of units and zones, after the times.
@@ -60,46 +83,5 @@ extension ReadColumns {
             }
         }
         conditions = texts.sorted { $0.key < $1.key }.map { Condition(column: $0, texts: $1) }
-    }
-
-    mutating func findTimes(_ head: TableHead, _ options: ReadOptions) throws(IntakeError) {
-        let columns = head.columns
-        func all(_ count: (TableHead.Column) -> Int) -> [Int] {
-            columns.indices.filter { columns[$0].isMostly(count(columns[$0]), of: head.rowCount) }
-                .filter { [nil, .start, .end, .clock].contains(options.roles[$0]) }
-        }
-        let times = all(\.times)
-        // A column with one time in all rows is when the file was made.
-        guard let first = times.first(where: { columns[$0].texts.count > 1 }) ?? times.first else {
-            throw options.roles.isEmpty ? .unknownLayout(found: names) : .question(.timeMissing)
-        }
-        // In a row that stands for a day, a time of day is that of the peak or of the sunrise.
-        let clocks = all(\.clocks).filter { place in
-            columns[first].repeats > 0 || !columns[place].name.has(ColumnName.event)
-        }
-        let begins = times.first { columns[$0].name.has(ColumnName.start) }
-        let ends = times.first { columns[$0].name.has(ColumnName.end) && $0 != begins }
-        if columns[first].isPeriod(rows: head.rowCount) {
-            start = Time(column: first, half: .start)
-            end = Time(column: first, half: .end)
-        } else if let ends, let begins = begins ?? times.first(where: { $0 != ends }) {
-            start = Time(column: begins)
-            end = Time(column: ends)
-        } else if let both = columns.indices.first(where: {
-            columns[$0].times == 0 && columns[$0].isPeriod(rows: head.rowCount)
-        }) {
-            start = Time(column: first, clock: both, half: .start)
-            end = Time(column: first, clock: both, half: .end)
-        } else if clocks.count >= 2 {
-            let ends = clocks.first { columns[$0].name.has(ColumnName.end) } ?? clocks[1]
-            start = Time(column: first, clock: clocks.first { $0 != ends })
-            end = Time(column: first, clock: ends)
-        } else {
-            start = Time(column: first, clock: clocks.first)
-        }
-        hasWindows = end != nil
-        for column in times where columns[column].name.words.contains("utc") {
-            utcTimes.insert(column)
-        }
     }
 }

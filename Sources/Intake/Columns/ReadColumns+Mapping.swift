@@ -1,7 +1,7 @@
 /// Combines the roles that the user gave to columns with those that are detected.
 extension ReadColumns {
     /// - Parameter head: the first records of the table.
-    init(_ head: [TableRecord], _ options: ReadOptions) throws(IntakeError) {
+    init(_ head: [TableRecord], of table: TableFile, _ options: ReadOptions) throws(IntakeError) {
         // A title may stand above, a second table does not.
         if options.columns.isEmpty, options.only.isEmpty {
             for record in head.prefix(20) {
@@ -12,7 +12,7 @@ extension ReadColumns {
                 return
             }
         }
-        guard let sample = TableHead(Array(head.prefix(TableHead.limit))) else {
+        guard let sample = TableHead(Array(head.prefix(TableHead.limit)), of: table) else {
             if let number = TableHead.dayNumber(in: head) { throw .dayNumbers(number) }
             throw .unknownLayout(found: head.first?.fields.map(\.trimmed) ?? [])
         }
@@ -38,7 +38,14 @@ extension ReadColumns {
             start = Time(column: first)
             if end?.column == first || end?.clock != nil || end?.half != nil { end = nil }
         }
-        if let clock { start?.clock = clock }
+        if let clock, clock != start?.clock {
+            start?.clock = clock
+            start?.isNumbered = false
+        }
+        if try options.column(as: .start) != nil {
+            isNamedStart = true
+            isNamedEnd = false
+        }
         if let last, last == start?.column {
             (end, isStampedAtEnd) = (nil, true)
         } else if let last {

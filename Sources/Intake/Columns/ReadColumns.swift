@@ -8,6 +8,8 @@ struct ReadColumns: Sendable {
         var clock: Int?
         /// Which end is meant, if one cell has both: that of the clock, or else that of the date.
         var half: Half?
+        /// Whether the clock's column has ``HourNumbers``.
+        var isNumbered = false
     }
 
     /// Energy, in the file's unit or that of its column.
@@ -18,6 +20,10 @@ struct ReadColumns: Sendable {
         var device: ExternalID?
         /// The seconds of the row's day that the column is for, where each hour has its own.
         var slot: Range<Int>?
+        /// Consumption only: the column's unit, if that is not one of watt-hours.
+        var conversion: ConvertedUnit?
+
+        var hasUnit: Bool { unit != nil || conversion != nil }
     }
 
     /// Line of the header's last row: what is above has no reads.
@@ -32,6 +38,9 @@ struct ReadColumns: Sendable {
     var hasWindows = false
     /// Whether the user marked a row's only time as the end of its window.
     var isStampedAtEnd = false
+    /// Whether the file says which end of its window a row's only time is.
+    var isNamedStart = false
+    var isNamedEnd = false
     var energies: [Energy] = []
     var device: Int?
     var client: Int?
@@ -62,8 +71,14 @@ struct ReadColumns: Sendable {
     var site: ExternalID?
     /// Further columns whose numbers are written like the energy.
     var otherNumbers: [Int] = []
+    /// Consumption only: by column, the labels of rows that are of other flows.
+    var excluded: [Int: Set<String>] = [:]
+    /// Consumption only: the unit that each text in the column of units states.
+    var rowUnits: [String: Energy] = [:]
+    /// Consumption only: the column that tells the meters of a site apart.
+    var meter: Int?
 
-    var hasUnit: Bool { unit != nil || energies.allSatisfy { $0.unit != nil } }
+    var hasUnit: Bool { unit != nil || energies.allSatisfy(\.hasUnit) }
 
     /// Whether the columns of energy are parts of one value.
     var isSum: Bool {

@@ -15,6 +15,8 @@ struct TableHead {
         var texts: Set<String> = []
         /// Cells that equal the one above.
         var repeats = 0
+        /// Whether one of its times is not midnight.
+        var hasTimeOfDay = false
         fileprivate var previous = ""
         fileprivate var periods = 0
         /// The different ends of periods that could also be a time with its offset: `10:00-11:00`.
@@ -42,7 +44,11 @@ struct TableHead {
     /// What stands above the header.
     let titles: [TableRecord]
     var columns: [Column]
-    let rowCount: Int
+    let rows: [TableRecord]
+    /// The whole table, for comparisons that a sample cannot settle.
+    let table: TableFile?
+
+    var rowCount: Int { rows.count }
 
     /// Whether a column of units has only those of power.
     var isAllPower: Bool {
@@ -53,8 +59,9 @@ struct TableHead {
     }
 
     /// Nil where no row has a time and a value.
-    init?(_ records: [TableRecord]) {
-        let first = records.indices.first { index in
+    init?(_ records: [TableRecord], of table: TableFile? = nil) {
+        self.table = table
+        let first = records.indices.dropFirst(TableHead.endOfPreamble(in: records)).first { index in
             guard TableHead.isData(records[index]) else { return false }
             let next = records[(index + 1)...].prefix(2)
             // A title with a month in it, `November 2026;;`, has nothing beside it, and no data
@@ -79,6 +86,7 @@ struct TableHead {
         for record in records[..<first].reversed().prefix(TableHead.headerRows) {
             guard headers.isEmpty || record.lastLine == below.line - 1, record.fields.count > 1
             else { break }
+            if !headers.isEmpty, TableHead.isPreamble(record, above: below) { break }
             headers.insert(record, at: 0)
             below = record
         }
@@ -87,7 +95,8 @@ struct TableHead {
         // Totals stand below the last row with a time.
         let last = records.lastIndex { TableHead.timePlace($0) != nil } ?? first
         let rows = records[first...max(first, last)]
-        let width = rows.map(\.fields.count).max() ?? 0
+        // Only the day on which summer time ends may fill the last columns.
+        let width = (rows + headers.suffix(1)).map(\.fields.count).max() ?? 0
         var columns = [Column](repeating: Column(), count: width)
         for place in columns.indices {
             columns[place].name = ColumnName(
@@ -98,11 +107,11 @@ struct TableHead {
             }
         }
         self.columns = columns
-        rowCount = rows.count
+        self.rows = Array(rows)
     }
 
     /// Whether a row has a time, and beside it a number or nothing at all.
-    private static func isData(_ record: TableRecord, hasNumber: Bool = false) -> Bool {
+    static func isData(_ record: TableRecord, hasNumber: Bool = false) -> Bool {
         let fields = record.fields.map(\.trimmed)
         guard let time = timePlace(record) else { return false }
         return fields.indices.contains {
@@ -117,7 +126,7 @@ struct TableHead {
         place < 16 ? PeriodText(text) : nil
     }
 
-    private static func timePlace(_ record: TableRecord) -> Int? {
+    static func timePlace(_ record: TableRecord) -> Int? {
         record.fields.indices.first { place in
             let text = record.fields[place].trimmed
             return isTime(text, at: place)
@@ -156,7 +165,8 @@ struct TableHead {
     }
 
     static func isClock(_ text: String) -> Bool {
-        text.utf8.count <= 11 && Clock(Array(text.utf8)[...]) != nil
+        text.utf8.count <= 13
+            && Clock(text).map { text.utf8.count <= 11 || $0.offset == nil } == true
     }
 }
 
@@ -177,6 +187,10 @@ extension TableHead.Column {
             clocks += 1
         } else if TableHead.isTime(text, at: place) || TableHead.isTime(period?.start ?? "") {
             times += 1
+            if !hasTimeOfDay, text.utf8.count >= 10 {
+                let times = DateOrder.allCases.lazy.compactMap { try? WrittenTime(text, order: $0) }
+                hasTimeOfDay = times.first?.isMidnight == false
+            }
         }
         if text == previous { repeats += 1 }
         previous = text

@@ -67,6 +67,12 @@ struct TextEvidence {
         return isOther ? .otherSource : nil
     }
 
+    /// Whether a title names another flow or source, and not the solar generation too.
+    static func isOtherEnergy(_ title: ColumnName) -> Bool {
+        flow(in: title) != nil && !Vocabulary.generation.matches(title)
+            || Vocabulary.plainSource.matches(title) && !title.isSolar
+    }
+
     private static func flow(in text: ColumnName) -> ColumnMeaning? {
         if Vocabulary.plainConsumption.matches(text) { return .consumption }
         // "Export" alone is what a program does with data.
@@ -92,6 +98,7 @@ extension ReadColumns {
                 && !conditions.contains { $0.column == place }
                 && !column.name.has(ColumnName.name.union(ColumnName.device))
                 && !Vocabulary.circumstance.matches(column.name)
+                && !TableFile.reasonKeys.contains(column.name.text.nameKey)
         }
     }
 }

@@ -39,7 +39,10 @@ struct Vocabulary {
     // These words are rare in the names of places and in the small talk of a report.
     static let plainConsumption = Vocabulary(
         words: "usage",
-        stems: "consum consomm verbrauch verbruik forbruk forbrug zuzyc tuketim 用电 消費 потреблен")
+        stems: """
+            consum consomm verbrauch verbruik forbruk forbrug zuzyc tuketim lastgang 用电 消費 使用量
+            потреблен
+            """)
     static let plainExchange = Vocabulary(
         words: "feedin bezug",
         stems: """
@@ -114,7 +117,44 @@ struct Vocabulary {
     static let reactive = Vocabulary(
         words: """
             varh kvarh mvarh vah kvah reactive reactiva reactivo reattiva reattivo reativa reativo
-            """, stems: "blindarbeit blindenerg")
+            """, stems: "blindarbeit blindenerg blindleist blindstrom blindverbr")
+
+    // MARK: Consumption
+
+    static let electricity = Vocabulary(
+        words: "elec el power luz", stems: "electri elektri elettri eletric strom stroom")
+    /// The other things that utilities bill.
+    static let otherCarrier = Vocabulary(
+        words: "gas gaz oil propane lpg diesel coal steam water wasser eau agua heating cooling",
+        stems: """
+            erdgas aardgas gasverbr gasbezug heizol fernwarme fernwaerme warmeverbr warmemenge
+            warmte wasserverbr waterverbr fjernvarme fjarrvarme fioul
+            """, including: heat)
+    static let money = Vocabulary(
+        words: "cost costs price charges spend betrag montant importe importo bedrag coste cout",
+        stems: "kosten preis precio")
+    /// Energy that leaves a site.
+    static let outflow = Vocabulary(
+        words: "received returned surplus excess sold feed feedin oddana tuotanto vyroba",
+        stems: """
+            export inject inyec injet einspeis eingespeist immiss immess teruglever teruggeleverd
+            uberschuss exceden vertid produksjon
+            """, including: generation)
+    /// Power that is agreed or installed, not drawn.
+    static let rating = Vocabulary(stems: "contrat contract souscri capacit install maxim")
+
+    // MARK: Devices
+
+    static let technology = Vocabulary(
+        words: "tech fuel resource source fuente fonte filiere",
+        stems: "technolog tecnolog energietrager energiequelle")
+    static let otherTechnology = Vocabulary(
+        words: "coal oil petrol nuclear tidal csp",
+        stems: "biomas geotherm wasserkraft hydrauli hidrauli idroel", including: plainSource)
+    /// Beside a word for the grid.
+    static let connection = Vocabulary(
+        words: "on ongrid tied tie gridtied gridtie",
+        stems: "connect conect conex conness raccord anschluss gekoppel aansluit")
 
     // MARK: Others
 
@@ -141,17 +181,22 @@ struct Vocabulary {
     static let counter = Vocabulary(
         words: "index indice register lectura leitura lettura releve",
         stems: "reading meterstand tellerstand ablesung")
+    /// Names of a counter that starts again each day.
+    static let today = Vocabulary(
+        words: "daily today day eday etoday heute hoy hoje diaria jour vandaag oggi",
+        stems: "tages giornalier journalier dagop 当日")
     /// Words that change nothing about which energy it is.
     private static let neutral = Vocabulary(
         words: """
             value values val wert valor valore valeur waarde quantity amount menge state total
+            volume hoeveelheid arbeit wirkarbeit elec
             totals tot totale totaal sum summe gesamt daily day today hourly hour weekly monthly
             month year yearly annual this date interval period lifetime cumulative counter odometer
             delta first actual measured metered meter metering real reelle reale ist active activa
             attiva ativa ac dc output out inverter inverters inversor onduleur omvormer system plant
             site station device power electric electrical electricity strom in of the per de del da
             do di du la en dia jour giorno dag tag diaria zahlerstand zaehlerstand wechselrichter
-            """, stems: "energ 电量 電力量")
+            """, stems: "energ electrici elektri 电量 電力量")
     static let harmless = [neutral, counter, solar, generation]
 }
 

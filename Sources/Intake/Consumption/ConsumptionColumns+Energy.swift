@@ -1,3 +1,5 @@
+import Localization
+
 /// Chooses the column of consumption, or those of each site or hour.
 extension ConsumptionColumns {
     private struct Candidate {
@@ -12,79 +14,169 @@ extension ConsumptionColumns {
             [.energy, .unknown].contains(meaning)
                 || meaning == .consumption && !Vocabulary.consumption.matches(name)
         }
+
+        var isPower: Bool { energy.conversion?.isPower == true }
+
+        var use: ColumnUse {
+            ColumnUse(
+                name: name.text.isEmpty ? "\(energy.column + 1)" : name.text, meaning: meaning)
+        }
     }
 
     mutating func findEnergies(
-        _ head: TableHead, among free: [Int], chosen: [Int]
+        _ head: TableHead, among free: [Int], chosen: [Int], _ options: ReadOptions
     ) throws(IntakeError) {
         let all = candidates(in: head, among: free)
-        let parts = all.filter { !$0.name.isTotal && $0.meaning != .noEnergy }
         isChosen = !chosen.isEmpty
-        // Naming one hour confirms them all, since a single hour is not the day's consumption.
-        let hours = candidates(in: head, among: (parts.map(\.energy.column) + chosen).sorted())
-        if let slots = DaySlots(hours.map(\.name.text)) {
-            read.energies = zip(hours, slots.windows).map {
-                ReadColumns.Energy(column: $0.energy.column, slot: $1)
-            }
-            read.hasWindows = true
+        for place in chosen where head.columns[place].name.isNoElectricity {
+            let use = Self.candidate(place, head.columns[place]).use
+            throw .noElectricity(IntakeError.uses([use]))
+        }
+        if let slots = try slots(head, chosen: chosen, options) {
+            read.take(slots)
+            slotName = slots.name
+            isNamed = slots.name.isConsumption
         } else if isChosen {
             try read.take(chosen, head)
         } else {
-            try choose(among: all)
+            try choose(among: all, head)
         }
         let used = Set(read.energies.map(\.column))
         unused = all.filter { !used.contains($0.energy.column) }.map(\.name.text)
     }
 
+    private func slots(
+        _ head: TableHead, chosen: [Int], _ options: ReadOptions
+    ) throws(IntakeError) -> DaySlots? {
+        let all: [DaySlots] = read.daySlots(in: head, options)
+        // Naming one hour confirms them all, since a single hour is not the day's consumption.
+        guard chosen.isEmpty, !all.isEmpty else {
+            return all.first { $0.energies.contains { chosen.contains($0.column) } }
+        }
+        let possible: [DaySlots] = all.filter {
+            !$0.name.isNoElectricity && !$0.name.isOutflow
+                && ($0.name.isConsumption || [.energy, .unknown].contains($0.meaning))
+        }
+        guard possible.count == 1 else {
+            throw .consumptionColumn(
+                among: all.map {
+                    ColumnUse(name: read.names[$0.energies[0].column], meaning: $0.meaning)
+                })
+        }
+        return possible[0]
+    }
+
     private func candidates(in head: TableHead, among free: [Int]) -> [Candidate] {
-        let isAllPower = head.isAllPower
-        return free.compactMap { place in
+        free.compactMap { place in
             let column = head.columns[place]
-            let hasUnit = column.energyUnit != nil
+            let hasUnit = column.energyUnit != nil || column.name.statesUnit
             // A site's column may be blank in all of the first rows.
             guard column.numbers > 0 || hasUnit && head.rowCount > TableHead.limit / 2,
                 hasUnit || column.numbers * 2 >= head.rowCount - column.blanks,
                 !CalendarColumns.years.contains(column.name.folded),
                 !CalendarColumns.months.contains(column.name.folded)
             else { return nil }
-            let isPrice = column.name.folded.contains(/(?:\/|per)[ _]?[km]wh/)
-            let meaning = isPrice ? .noEnergy : column.name.meaning(hasEnergyUnit: hasUnit)
-            return Candidate(
-                energy: ReadColumns.Energy(column: place, unit: column.energyUnit),
-                name: column.name, meaning: isAllPower && !hasUnit ? .power : meaning)
+            return Self.candidate(place, column)
         }
     }
 
-    private mutating func choose(among all: [Candidate]) throws(IntakeError) {
+    private static func candidate(_ place: Int, _ column: TableHead.Column) -> Candidate {
+        let name: ColumnName = column.name
+        let energy = ReadColumns.Energy(
+            column: place, unit: column.energyUnit, conversion: name.convertedUnit)
+        var meaning: ColumnMeaning = name.meaning(hasEnergyUnit: energy.hasUnit)
+        let isPower: Bool = energy.conversion?.isPower == true
+        if name.isOtherCarrier {
+            meaning = Vocabulary.heat.matches(name) ? .heat : .otherSource
+        } else if name.isNoElectricity {
+            meaning = meaning == .reactive ? .reactive : .noEnergy
+        } else if name.isOutflow, [.energy, .unknown].contains(meaning) {
+            meaning = .grid
+        } else if isPower, name.has(ColumnName.event) || Vocabulary.rating.matches(name) {
+            meaning = .power
+        } else if isPower, meaning == .plan, name.has(["average", "avg", "mean"]) {
+            meaning = name.isOutflow ? .generation : .energy
+        } else if !energy.hasUnit, name.has(ColumnName.supplyPoint.union(ColumnName.detail)) {
+            meaning = Vocabulary.plainConsumption.matches(name) ? meaning : .noEnergy
+        }
+        return Candidate(energy: energy, name: name, meaning: meaning)
+    }
+
+    /// The columns that can be electricity, without those that a better one makes needless.
+    private func likely(among all: [Candidate], _ head: TableHead) throws(IntakeError)
+        -> [Candidate]
+    {
         var energies = all.filter { ![.power, .noEnergy, .reactive].contains($0.meaning) }
-        if energies.contains(where: { $0.energy.unit != nil }) {
+        // Beside gas, "Energy" may be the sum of both.
+        if energies.contains(where: \.name.isOtherCarrier) {
             energies.removeAll {
-                $0.energy.unit == nil && !Vocabulary.plainConsumption.matches($0.name)
+                $0.name.isOtherCarrier || !Vocabulary.electricity.matches($0.name)
             }
+        }
+        if energies.contains(where: {
+            !$0.isPower && ($0.isNamed || $0.isNeutral && ($0.energy.hasUnit || read.unit != nil))
+        }) {
+            energies.removeAll(where: \.isPower)
+        }
+        if energies.contains(where: \.energy.hasUnit) {
+            energies.removeAll {
+                !$0.energy.hasUnit && !Vocabulary.plainConsumption.matches($0.name)
+            }
+        } else if read.unit != nil,
+            energies.contains(where: { $0.meaning == .energy && !$0.name.isTotal })
+        {
+            energies.removeAll { $0.meaning == .unknown }
         }
         // A bill has the meter's counts beside their difference.
         if energies.contains(where: { ($0.isNamed || $0.isNeutral) && !$0.name.isCounter }) {
             energies.removeAll(where: \.name.isCounter)
         }
+        let possible = energies.filter { $0.isNamed || $0.isNeutral }
+        let relations = try ColumnRelations(
+            possible.map(\.energy.column), head, device: read.device)
+        // Two sites or two tariffs may well consume the same.
+        let wholes: [Int] = possible.filter { $0.name.siteName == nil && !$0.name.isTariff }
+            .sorted { $0.isNamed && !$1.isNamed }.map(\.energy.column)
+        let repeated: Set<Int> = relations.repeated(preferring: wholes)
+        return energies.filter { !repeated.contains($0.energy.column) }
+    }
+
+    private mutating func choose(among all: [Candidate], _ head: TableHead) throws(IntakeError) {
+        let energies = try likely(among: all, head)
         let named = energies.filter(\.isNamed)
-        if let sites = sites(energies.filter { !$0.name.isTotal }) {
-            (read.energies, isNamed) = (sites, named.count >= sites.count)
-        } else if named.count == 1 {
-            (read.energies, isNamed) = (named.map(\.energy), true)
+        let parts = energies.filter { !$0.name.isTotal }
+        let totals = energies.filter { $0.name.isTotal && ($0.isNamed || $0.isNeutral) }
+        let areTariffs = parts.allSatisfy { $0.name.isTariff && ($0.isNamed || $0.isNeutral) }
+        if let sites = sites(parts) {
+            read.energies = sites
+            isNamed = named.count >= sites.count
+        } else if totals.count == 1, areTariffs {
+            read.energies = totals.map(\.energy)
+            isNamed = totals[0].isNamed
+        } else if named.count == 1,
+            !energies.contains(where: { $0.isNeutral && $0.name.isTariff })
+        {
+            read.energies = named.map(\.energy)
+            isNamed = true
         } else if energies.count == 1, energies[0].isNeutral {
             read.energies = energies.map(\.energy)
         } else {
+            // Columns of the same name can only be chosen by their numbers.
+            let same = Dictionary(grouping: all, by: \.name.text)
             throw .consumptionColumn(
                 among: all.map {
-                    let name = $0.name.text.isEmpty ? "\($0.energy.column + 1)" : $0.name.text
-                    return ColumnUse(name: name, meaning: $0.meaning)
+                    same[$0.name.text]?.count == 1
+                        ? $0.use : ColumnUse(name: "\($0.energy.column + 1)", meaning: $0.meaning)
                 })
         }
     }
 
     /// Nil unless every column is named after a site.
     private func sites(_ energies: [Candidate]) -> [ReadColumns.Energy]? {
-        guard read.device == nil, energies.count > 1,
+        // Columns with different words for consumption are different views of one site.
+        let wordings: Set<[String]> = Set(
+            energies.map { $0.name.terms.filter { ColumnName([$0]).isConsumption } })
+        guard read.device == nil, energies.count > 1, wordings.count == 1,
             energies.allSatisfy(\.isNamed) || energies.allSatisfy(\.isNeutral)
         else { return nil }
         let sites = energies.compactMap {

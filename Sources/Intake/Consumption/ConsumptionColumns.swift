@@ -3,7 +3,7 @@ import Localization
 /// The columns of a consumption file: those that readings have too, and the facts about sites.
 struct ConsumptionColumns {
     /// The site of a file that names none.
-    private static let onlySite = "Site"
+    static let onlySite = "Site"
 
     var read = ReadColumns()
     /// Whether the user chose the column of energy, and whether its name says consumption.
@@ -18,12 +18,18 @@ struct ConsumptionColumns {
     private(set) var covered: ReadColumns.Energy?
     /// Columns that name the flow of each row, unless the user chose rows by them.
     private(set) var flows: [Int] = []
+    /// All columns of text, those that name flows first.
+    private(set) var labels: [Int] = []
+    /// A column with the numbers of meters, beside that of the sites.
+    private(set) var meters: Int?
+    /// The words that the headers share, if the columns are the times of a day.
+    var slotName: ColumnName?
 
     var energyNames: [String] { read.energies.compactMap { read.name($0.column) } }
 
     init(_ table: TableFile, _ options: ReadOptions) throws(IntakeError) {
         let records = try Self.head(of: table)
-        guard var head = TableHead(records) else {
+        guard var head = TableHead(records, of: table) else {
             throw TableHead.dayNumber(in: records).map { .dayNumbers($0) }
                 ?? .unknownLayout(found: [])
         }
@@ -40,17 +46,23 @@ struct ConsumptionColumns {
         var options = options
         options.roles = options.roles.filter { head.columns.indices.contains($0.key) }
         try findTimes(&head, options)
-        if above.count > 1, let problem = misreadHeader { throw .row(problem, in: table) }
+        if above.count > 1, read.daySlots(in: head, options).isEmpty, let problem = misreadHeader {
+            throw .row(problem, in: table)
+        }
         var taken = try read.findDetails(head, options)
-        taken.formUnion([country] + factors.values.map(\.place))
+        findUnitColumn(head, options)
+        taken.formUnion([country, read.unit] + factors.values.map(\.place))
         let chosen = try read.columns(named: options.columns) + options.columns(as: .consumption)
         let free = head.columns.indices.filter { !taken.contains($0) && !chosen.contains($0) }
         try findSite(head, among: free, options)
         try findCovered(head, among: free.filter { $0 != read.device }, table)
         let rest = free.filter { $0 != read.device && $0 != covered?.column }
         findFlows(head, among: rest)
-        try findEnergies(head, among: rest, chosen: chosen)
+        try findEnergies(head, among: rest, chosen: chosen, options)
+        try assignUnits(head)
+        findLabels(head, among: rest)
         try checkTitles(above)
+        try readLabels(table, options)
         guard read.device == nil, read.energies.allSatisfy({ $0.device == nil }) else { return }
         if let country, options.deviceExternalID == nil {
             read.device = country
@@ -86,11 +98,6 @@ struct ConsumptionColumns {
             }
         }
         try read.findTimes(head, options)
-        let clocks = head.columns.indices.filter { head.columns[$0].clocks > 0 }
-        if clocks.count == 2, let end = read.end, end.column != read.start?.column {
-            read.start?.clock = clocks[0]
-            read.end?.clock = clocks[1]
-        }
         try read.assignTimes(options)
         read.utcTimes = read.utcTimes.filter {
             !head.columns[$0].name.folded.contains(/utc ?[+−-] ?0?[1-9]/)
@@ -125,10 +132,27 @@ struct ConsumptionColumns {
                     || name.has(["id", "no", "nr", "number", "code"]))
         }
         let ranks = [ColumnName.site, ColumnName.name, ColumnName.device, ColumnName.supplyPoint]
-        read.device =
-            try options.column(as: .device)
-            ?? ranks.compactMap { words in possible.first { head.columns[$0].name.has(words) } }
-            .first
+        let ranked = ranks.flatMap { words in possible.filter { head.columns[$0].name.has(words) } }
+        let sites = ranked.filter { !read.numbersRows($0, head, beside: ranked) }
+        read.device = try options.column(as: .device) ?? sites.first
+        // Meters with names such as "Main" and "Kitchen" may count the same energy twice.
+        meters = sites.first { place in
+            let column = head.columns[place]
+            return place != read.device && column.name.has(ColumnName.supplyPoint.union(["meter"]))
+                && column.texts.count > 1 && !column.name.isConsumption
+                && column.texts.allSatisfy { $0.count(where: \.isNumber) >= 5 }
+        }
+    }
+
+    private mutating func findLabels(_ head: TableHead, among free: [Int]) {
+        let others: [Int] = [read.unit, read.device].compactMap(\.self) + free
+        labels = (flows + others.filter { !flows.contains($0) }).filter { place in
+            let column = head.columns[place]
+            return place == read.unit
+                || column.numbers + column.times + column.clocks == 0
+                    && (!column.texts.isEmpty || flows.contains(place))
+                    && !read.energies.contains { $0.column == place }
+        }
     }
 
     private mutating func findCovered(
@@ -166,10 +190,26 @@ struct ConsumptionColumns {
 
     /// Under a neutral name, the other headers and the titles can show that it is generation.
     private func checkTitles(_ above: [TableRecord]) throws(IntakeError) {
-        guard !isChosen, !isNamed, let header else { return }
+        guard !isChosen, let header else { return }
         let titles = above.dropLast().map { (line: $0.line, name: ColumnName($0.fields)) }
-        guard !titles.contains(where: \.name.isConsumption) else { return }
-        if let title = titles.first(where: { $0.name.meaningOfLabel == .generation }) {
+        if !(titles.map(\.name) + [ColumnName(energyNames)]).contains(
+            where: Vocabulary.electricity.matches),
+            let title = titles.first(where: {
+                $0.name.isOtherCarrier || Vocabulary.reactive.matches($0.name)
+            })
+        {
+            throw .ask(
+                Phrase(
+                    "Line {line} says “{text}”.",
+                    ["line": String(title.line), "text": title.name.text.cell]),
+                Phrase("Use a file of the electricity that your sites consumed."),
+                Phrase("Choose the column only if that text is misleading."), remedy: .set(.column))
+        }
+        guard !isNamed, !titles.contains(where: \.name.isConsumption) else { return }
+        if let title = titles.first(where: {
+            $0.name.meaningOfLabel == .generation
+                || $0.name.isOutflow && !$0.name.folded.contains("export")
+        }) {
             throw .generation(line: title.line, text: title.name.text, columns: energyNames)
         }
         let names = header.fields.map(\.trimmed).joined(separator: ",")

@@ -48,15 +48,36 @@ package struct ConsumptionFile: Sendable {
         var table = table
         do throws(IntakeError) {
             try options.check()
-            table.calendar = CalendarColumns(try table.head())
-            let columns = try ConsumptionColumns(table, options)
-            let file = try ReadFile(table, consumption: columns, options)
-            let zones = try read(file, columns, country: country)
-            guard !sites.isEmpty else { throw .unknownLayout(found: []) }
-            notes = file.notes(on: columns, zones: Set(zones.values))
+            table = try table.choosingSheet(options) {
+                $0.isNoElectricity || Vocabulary.plainPlan.matches($0) || $0.has(["plan"])
+                    || $0.meaningOfLabel == .generation
+            }
+            if table.shapes.isEmpty, let calendar = CalendarColumns(try table.head()) {
+                table.shapes = [calendar]
+            }
+            var columns = try ConsumptionColumns(table, options)
+            do throws(IntakeError) {
+                try read(table, columns, options, country: country)
+            } catch {
+                // The periods of a site's meters overlap, so each meter becomes a site.
+                guard let meters = columns.meters else { throw error }
+                columns.read.meter = meters
+                try read(table, columns, options, country: country)
+            }
         } catch {
             throw error.forConsumption(in: table)
         }
+    }
+
+    private mutating func read(
+        _ table: TableFile, _ columns: ConsumptionColumns, _ options: ReadOptions,
+        country: CountryCode?
+    ) throws(IntakeError) {
+        sites = []
+        let file = try ReadFile(table, consumption: columns, options)
+        let zones = try read(file, columns, country: country)
+        guard !sites.isEmpty else { throw .unknownLayout(found: []) }
+        notes = file.notes(on: columns, zones: Set(zones.values))
     }
 
     /// A site's name or a factor's source, on one line.

@@ -30,7 +30,9 @@ package struct FactorTable: Sendable {
         var (records, count) = (try table.records(), 0)
         while let found = try records.next() {
             count += found.count
-            guard count <= Self.rowLimit else { throw .tooManyRows(table, limit: Self.rowLimit) }
+            guard count <= Self.rowLimit else {
+                throw .tooManyRows(table.name, limit: Self.rowLimit)
+            }
             do throws(RowProblem) {
                 for result in found {
                     let record = try result.get()

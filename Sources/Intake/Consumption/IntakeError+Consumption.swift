@@ -17,9 +17,22 @@ extension IntakeError {
             ?? .unsuitable(path: table.name, reason: reason)
     }
 
-    static func tooManyRows(_ table: TableFile, limit: Int) -> IntakeError {
+    static func tooManyRows(_ name: String, limit: Int) -> IntakeError {
         .unsuitable(
-            path: table.name, reason: Phrase("This file has over {limit} rows.", ["limit": limit]))
+            path: name, reason: Phrase("This file has over {limit} rows.", ["limit": limit]))
+    }
+
+    static func uses(_ uses: [ColumnUse]) -> Phrase {
+        Phrase(
+            "The columns were read as follows: {columns}.",
+            ["columns": PhraseValue.abridged(uses.map(\.phrase))])
+    }
+
+    /// No choice is offered, since none makes gas or money electricity.
+    static func noElectricity(_ evidence: Phrase) -> IntakeError {
+        .ask(
+            evidence, Phrase("Use a file of the electricity that your sites consumed."),
+            remedy: .choose([]))
     }
 
     static func ask(_ sentences: Phrase..., remedy: Remedy) -> IntakeError {
@@ -42,17 +55,20 @@ extension IntakeError {
     }
 
     static func consumptionColumn(among uses: [ColumnUse]) -> IntakeError {
-        let names = uses.filter { ![.power, .noEnergy].contains($0.meaning) }.map(\.name)
-        guard !names.isEmpty else { return .question(.column(uses, suggestion: [])) }
-        let taken = Phrase(
-            "The columns were read as follows: {columns}.",
-            ["columns": PhraseValue.abridged(uses.map(\.phrase))])
+        guard !uses.isEmpty else { return .question(.column(uses, suggestion: [])) }
+        let never: [ColumnMeaning] = [.power, .noEnergy, .reactive, .relative]
+        var names = uses.filter {
+            !never.contains($0.meaning) && !ColumnName([$0.name]).isNoElectricity
+        }.map(\.name)
+        let taken = Self.uses(uses)
         let others: [ColumnMeaning] = [.consumption, .grid, .energy, .unknown]
         if uses.contains(where: { $0.meaning == .generation }),
             !uses.contains(where: { others.contains($0.meaning) })
         {
             return .generation(taken, columns: names)
         }
+        names.removeAll { ColumnName([$0]).isOutflow }
+        guard !names.isEmpty else { return .noElectricity(taken) }
         return .ask(
             Phrase("It is not clear which column is the consumption."), taken,
             Phrase("Choose one, or several to add them up."),
@@ -77,6 +93,10 @@ extension IntakeError {
                 ReadQuestion.contents(column, texts),
                 Phrase("Choose the rows that are consumption; several are added up."),
                 remedy: .choose([ReadQuestion.rows(column, texts, likely: nil)]))
+        case .question(.unitMissing):
+            .ask(
+                problem.phrase, Phrase("It can be energy, such as kWh, or mean power, such as kW."),
+                remedy: .set(.unit))
         default: self
         }
     }

@@ -7,9 +7,12 @@ extension ReadFile {
     mutating func surveyConsumption(isNamed: Bool) throws(IntakeError) {
         let options = reader.options
         guard columns.hasUnit || options.unit != nil else {
-            throw .question(.unitMissing(column: energyColumns.first ?? ""))
+            throw .question(
+                .unitMissing(column: columns.name(columns.energies.first?.column) ?? ""))
         }
         try findForms(options)
+        try findHourNumbers()
+        try sortDayColumns()
         try findZonesAndEnds()
         try addRows()
         try survey(options)
@@ -22,12 +25,14 @@ extension ReadFile {
         }
         try findConsumptionKind(isNamed: isNamed)
         try surveyCounterParts(options)
+        try findClosingTimes()
         try findLengths(options)
     }
 
     private mutating func findZonesAndEnds() throws(IntakeError) {
-        var (reader, ends, rows) = (reader, PeriodEnds(), 0)
-        let limit = ConsumptionFile.rowLimit
+        guard columns.zone != nil || columns.end != nil && columns.end?.clock == nil else { return }
+        var reader = reader
+        var ends = PeriodEnds()
         try forEachRecord { record in
             guard reader.isChosen(record), !reader.isRemark(record) else { return true }
             let zone = record.text(columns.zone)
@@ -37,16 +42,15 @@ extension ReadFile {
             if let end = columns.end, end.clock == nil, !record.text(end.column).contains(":") {
                 for case .value(let value) in (try? reader.read(record)) ?? [] { ends.add(value) }
             }
-            rows += columns.isSum ? 1 : columns.energies.count
-            return rows <= limit
+            return true
         }
-        guard rows <= limit else { throw .tooManyRows(table, limit: limit) }
         reader.hasWholeEnds = ends.areInclusive
         self.reader = reader
     }
 
     /// Unlike the sun, a load can rise all day or all year, so a counter needs more evidence.
     private mutating func findConsumptionKind(isNamed: Bool) throws(IntakeError) {
+        guard !columns.hasPower else { return }
         let isStated =
             reader.options.kind != nil || energyColumns.allSatisfy { ColumnName([$0]).isCounter }
         let rises = series.values.map(\.shape.rises).max() ?? 0
@@ -59,15 +63,14 @@ extension ReadFile {
 
     /// - Parameter zones: in which times without an offset were read.
     func notes(on found: ConsumptionColumns, zones: Set<Zone>) -> [Phrase] {
-        func list(_ names: [String]) -> PhraseValue {
-            .abridged(names.map { Phrase("“{text}”", ["text": $0.cell]) })
-        }
         var notes = [
-            Phrase("Consumption is read from {columns}.", ["columns": list(found.energyNames)])
+            Phrase(
+                "Consumption is read from {columns}.",
+                ["columns": PhraseValue.quoted(found.energyNames)])
         ]
-        let units = Set(columns.energies.map { reader.options.unit ?? $0.unit })
-        if units.count == 1, let unit = units.first ?? nil, columns.unit == nil {
-            notes.append(Phrase("The unit is {unit}.", ["unit": unit.symbol]))
+        notes += unitNotes + table.shapes.flatMap(\.notes)
+        if let sheet = table.sheet {
+            notes.append(Phrase("The sheet “{sheet}” is read.", ["sheet": sheet.cell]))
         }
         if let name = columns.name(found.covered?.column) {
             notes.append(
@@ -76,10 +79,13 @@ extension ReadFile {
         let factors = [found.factors[.average], found.factors[.residual]].compactMap { $0?.name }
         if !factors.isEmpty {
             notes.append(
-                Phrase("Emission factors are read from {columns}.", ["columns": list(factors)]))
+                Phrase(
+                    "Emission factors are read from {columns}.",
+                    ["columns": PhraseValue.quoted(factors)]))
         }
         if !found.unused.isEmpty {
-            notes.append(Phrase("Not read: {columns}.", ["columns": list(found.unused)]))
+            notes.append(
+                Phrase("Not read: {columns}.", ["columns": PhraseValue.quoted(found.unused)]))
         }
         if !zones.isEmpty {
             let names = PhraseValue.abridged(zones.map(\.name).sorted())
@@ -88,17 +94,39 @@ extension ReadFile {
         return notes + rowNotes
     }
 
+    private var unitNotes: [Phrase] {
+        let units = Set(columns.energies.map { $0.unit ?? reader.options.unit })
+        if units.count == 1, case let unit?? = units.first, columns.unit == nil {
+            return [Phrase("The unit is {unit}.", ["unit": unit.symbol])]
+        }
+        return columns.conversions.map { unit in
+            unit.isPower
+                ? Phrase(
+                    "Values in {unit} are read as mean power, and multiplied by their period.",
+                    ["unit": unit.rawValue])
+                : Phrase("Values in {unit} are converted to kWh.", ["unit": unit.rawValue])
+        }
+    }
+
     private var rowNotes: [Phrase] {
         var notes: [Phrase] = []
+        if !columns.excluded.isEmpty {
+            let labels = PhraseValue.quoted(columns.excluded.values.joined().sorted())
+            notes.append(Phrase("Rows of {labels} are left out.", ["labels": labels]))
+        }
+        if let name = columns.name(columns.meter) {
+            notes.append(
+                Phrase("Each meter in “{column}” counts as a site.", ["column": name.cell]))
+        }
         if kind != .energy {
             notes.append(Phrase("The values are a counter; its increases are the consumption."))
         } else if !columns.hasWindows {
             notes.append(
-                reader.options.timestampMeans == .end
+                isStampedAtEnd
                     ? Phrase("Each row's time is the end of its period.")
                     : Phrase("Each row's time is the start of its period."))
         }
-        if let isInclusive = reader.hasWholeEnds, table.calendar == nil {
+        if let isInclusive = reader.hasWholeEnds, table.shapes.isEmpty {
             notes.append(
                 isInclusive
                     ? Phrase("Periods include their end date.")

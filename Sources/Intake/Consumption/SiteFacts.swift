@@ -16,7 +16,9 @@ struct SiteFacts {
     init(_ file: ReadFile, _ columns: ConsumptionColumns) throws(IntakeError) {
         (self.columns, reader) = (columns, file.reader)
         var failure: IntakeError?
-        var flows: [Int: Set<String>] = [:]
+        let isPlain =
+            !file.hasSeveralReadingsPerRow && file.kind == .energy
+            && (file.columns.conversions.isEmpty || columns.covered?.unit != nil)
         try file.forEachRecord { record in
             guard reader.isChosen(record) else { return true }
             do throws(RowProblem) {
@@ -24,35 +26,13 @@ struct SiteFacts {
                     try checkRemark(record)
                     return true
                 }
-                try add(record, isPlain: !file.hasSeveralReadingsPerRow && file.kind == .energy)
+                try add(record, isPlain: isPlain)
             } catch {
                 failure = .row(error, in: file.table)
-            }
-            for place in columns.flows where flows[place]?.count ?? 0 < TableHead.limit {
-                flows[place, default: []].insert(record.text(place))
             }
             return failure == nil
         }
         if let failure { throw failure }
-        for place in columns.flows where !columns.isChosen {
-            try check(flows: flows[place]?.sorted() ?? [], in: columns.read.names[place])
-        }
-    }
-
-    private func check(flows texts: [String], in column: String) throws(IntakeError) {
-        let hasOther = texts.map { ColumnName([$0]) }.contains { label in
-            Vocabulary.plainSource.matches(label)
-                || (label.meaningOfLabel != nil || label.hasGridRegister) && !label.isConsumption
-        }
-        guard hasOther else { return }
-        guard texts.count == 1 else {
-            throw .question(.severalSeries(column: column, texts: texts))
-        }
-        throw .ask(
-            ReadQuestion.contents(column, texts),
-            Phrase("Use a file of the electricity that your sites consumed."),
-            Phrase("Choose a column only if it was misjudged."),
-            remedy: .choose([ReadAnswer(.column, among: columns.energyNames)]))
     }
 
     /// A row with a label and energy is either a total or has lost its time.
@@ -79,7 +59,8 @@ struct SiteFacts {
         try addCovered(record, isPlain: isPlain)
         let kinds = [FactorColumn.Kind.average, .residual].compactMap { columns.factors[$0] }
         let cells = ([columns.country] + kinds.map(\.place)).map(record.text)
-        for energy in columns.read.energies {
+        for energy in columns.read.energies
+        where energy.device != nil || energy == columns.read.energies[0] {
             let site = try reader.device(of: record, energy)
             guard latest.updateValue(cells, forKey: site) != cells else { continue }
             let changed = ValueProblem(

@@ -92,7 +92,10 @@ enum DeviceColumns {
         do {
             return try TypedValue.flag(text) ? .captive : .offGrid
         } catch {
-            throw ValueProblem(error.phrase(text))
+            guard let isOnGrid = UnreadColumn.connection(ColumnName([text])) else {
+                throw ValueProblem(error.phrase(text))
+            }
+            return isOnGrid ? .captive : .offGrid
         }
     }
 
@@ -100,13 +103,14 @@ enum DeviceColumns {
     static func fuel(_ text: String) throws(ValueProblem) -> UInt32 {
         if text.uppercased().hasPrefix("ES") { return try code(text, prefix: "ES") }
         let name = ColumnName([text])
-        guard text.isEmpty || name.isSolar && !Vocabulary.otherSource.matches(name) else {
-            throw ValueProblem(
-                Phrase(
-                    "“{text}” is not solar: D-RECs are issued for solar energy only",
-                    ["text": text.cell]))
-        }
+        let isOther = Vocabulary.otherSource.matches(name) || Vocabulary.heat.matches(name)
+        guard text.isEmpty || name.isSolar && !isOther else { throw ValueProblem(notSolar(text)) }
         return 100
+    }
+
+    static func notSolar(_ text: String) -> Phrase {
+        Phrase(
+            "“{text}” is not solar: D-RECs are issued for solar energy only", ["text": text.cell])
     }
 
     static let offTakers: [String: ProtoOffTaker] = [

@@ -82,6 +82,7 @@ package struct DeviceLayout: RowLayout {
     private let header: Header
     private let dates: DateOrder?
     private var places: [Column: Int] = [:]
+    private var unread: [UnreadColumn] = []
 
     /// - Parameter dates: which number is the day where a date alone cannot tell.
     /// - Throws: ``IntakeError/missingColumns(_:layout:)`` with all that are missing,
@@ -110,13 +111,17 @@ package struct DeviceLayout: RowLayout {
                 missing.map(\.rawValue),
                 layout: Column.mandatory.map(\.rawValue).joined(separator: ","))
         }
+        unread = unusedPlaces.compactMap { UnreadColumn(header.names[$0], at: $0) }
     }
 
     /// Columns that say nothing here.
-    var unused: [String] {
+    var unused: [String] { unusedPlaces.map { header.names[$0] }.filter { !$0.isEmpty } }
+
+    private var unusedPlaces: [Int] {
         let known = Set(places.values)
-        return header.names.indices.filter { !known.contains($0) }.map { header.names[$0] }
-            .filter { !$0.isEmpty && $0.nameKey != "reason" }
+        return header.names.indices.filter {
+            !known.contains($0) && !TableFile.reasonKeys.contains(header.names[$0].nameKey)
+        }
     }
 
     /// The missing columns by which buyers search.
@@ -185,11 +190,20 @@ package struct DeviceLayout: RowLayout {
         return DeviceRow(
             line: record.line, externalID: externalID, details: details,
             profile: profile(of: record), meterSerial: serial.isEmpty ? nil : serial,
-            doubts: DeviceDoubts.doubts(
-                details, latitude: text(.latitude, of: record),
-                longitude: text(.longitude, of: record)),
+            doubts: try doubts(about: details, in: record),
             countsFrom: try countsFrom(record), organisation: text(.organizationId, of: record),
             client: places[.client] == nil ? nil : text(.client, of: record))
+    }
+
+    private func doubts(
+        about details: ProtoDeviceDetails, in record: TableRecord
+    ) throws(RowProblem) -> [Phrase] {
+        var doubts: [Phrase] = DeviceDoubts.doubts(
+            details, latitude: text(.latitude, of: record), longitude: text(.longitude, of: record))
+        for column in unread {
+            if let doubt = try column.doubt(in: record, grid: details.grid) { doubts.append(doubt) }
+        }
+        return doubts
     }
 
     /// The later of the stated start and the end of the deemed years, in seconds; 0 for neither.

@@ -61,7 +61,7 @@ package enum Remedy: Hashable, Sendable, Codable {
 
 /// A property of a file of readings that the user can specify.
 package enum ReadChoice: String, CaseIterable, Sendable, Codable {
-    case device, timestamp, interval, kind, unit, column, only, dates, decimal
+    case device, timestamp, interval, kind, unit, column, only, dates, decimal, sheet
     case timeZone = "time-zone"
 }
 
@@ -81,6 +81,11 @@ package struct ReadAnswer: Hashable, Sendable, Codable {
 }
 
 extension PhraseValue {
+    /// The first of some cells or names of columns, each in quotation marks.
+    static func quoted(_ texts: [String]) -> PhraseValue {
+        .abridged(texts.map { Phrase("“{text}”", ["text": $0.cell]) })
+    }
+
     /// The first items of a list, and the number of the others.
     package static func abridged(_ items: [any PhraseArgument]) -> PhraseValue {
         let shown = items.prefix(12).map(\.phraseValue)

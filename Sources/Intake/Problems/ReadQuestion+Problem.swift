@@ -19,6 +19,10 @@ extension ReadQuestion {
             ImportProblem(
                 Phrase("The file does not say the unit of “{column}”.", ["column": column.cell]),
                 remedy: .set(.unit, to: "kWh", "Wh"))
+        case .otherUnit(let unit, let column): Self.unread(unit, column)
+        case .unitDiffers(let stated, let specified): Self.units(stated, specified)
+        case .startOrEnd(let column): Self.bills(column)
+        case .sheet(let names, let likely): Self.sheets(names, likely)
         case .decimalMark(let example):
             ImportProblem(
                 Phrase(
@@ -67,9 +71,12 @@ extension ReadQuestion {
         remedy: .choose([ReadAnswer(.interval, "900"), ReadAnswer(.kind, "aggregate")]))
 
     private static func energy(_ uses: [ColumnUse], _ suggestion: [String]) -> ImportProblem {
-        let taken = Phrase(
-            "The columns were read as follows: {columns}.",
-            ["columns": PhraseValue.abridged(uses.map(\.phrase))])
+        // A long list is abridged, so it starts with the columns that matter.
+        func rank(_ use: ColumnUse) -> Int {
+            [.generation, .partOfGeneration, .energy].firstIndex(of: use.meaning)
+                ?? ([.power, .noEnergy].contains(use.meaning) ? 4 : 3)
+        }
+        let taken = IntakeError.uses(uses.count > 12 ? uses.sorted { rank($0) < rank($1) } : uses)
         let names = uses.filter { ![.power, .noEnergy].contains($0.meaning) }.map(\.name)
         guard suggestion.isEmpty else {
             let sum = suggestion.joined(separator: ReadColumns.plus)
@@ -102,6 +109,42 @@ extension ReadQuestion {
         return ImportProblem(
             Phrase("No column is solar generation."), taken, exportGeneration,
             Phrase("Choose a column only if it was misjudged."), remedy: remedy)
+    }
+
+    private static func unread(_ unit: String, _ column: String) -> ImportProblem {
+        ImportProblem(
+            Phrase(
+                "“{column}” is in {unit}, which is not read. Export the energy in Wh or kWh.",
+                ["column": column.cell, "unit": unit.cell]), remedy: .choose([]))
+    }
+
+    private static func units(_ stated: String, _ specified: String) -> ImportProblem {
+        ImportProblem(
+            Phrase(
+                "The file's unit is {stated}, not {specified}. If the file is wrong, correct it.",
+                ["stated": stated, "specified": specified]), remedy: .set(.unit, to: ""))
+    }
+
+    private static func bills(_ column: String) -> ImportProblem {
+        let name = ColumnName([column])
+        let isBill = Vocabulary.bill.matches(name) || name.has(["read", "reading", "invoice"])
+        return ImportProblem(
+            Phrase(
+                """
+                Specify whether each date in “{column}” ends its period, like that of a bill, or \
+                starts it.
+                """, ["column": column.cell]),
+            remedy: isBill ? .set(.timestamp, to: "end") : .set(.timestamp, to: "end", "start"))
+    }
+
+    private static func sheets(_ names: [String], _ likely: String?) -> ImportProblem {
+        let list = PhraseValue.quoted(names)
+        return ImportProblem(
+            names.count > 1
+                ? Phrase("Several sheets have dated values: {sheets}.", ["sheets": list])
+                : Phrase("The name of the sheet {sheet} suggests other values.", ["sheet": list]),
+            Phrase("Choose a sheet only if it has the measured electricity that you mean."),
+            remedy: .choose([ReadAnswer(.sheet, likely, among: names)]))
     }
 
     private static func notEnergy(_ use: ColumnUse) -> ImportProblem {

@@ -44,6 +44,8 @@ struct ValueProblem: Error, Hashable {
 
     static let noTime = ValueProblem(Phrase("no time"))
     static let noUnit = ValueProblem(Phrase("no unit"))
+    static let unevenPower = ValueProblem(
+        Phrase("power is read only in even steps of up to an hour: export the energy instead"))
 }
 
 extension String {

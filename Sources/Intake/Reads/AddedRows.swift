@@ -20,7 +20,13 @@ struct AddedRows {
         let label = reader.columns.conditions.map { reader.text($0.column, record).nameKey }
         do throws(RowProblem) {
             for case .value(let value) in try reader.read(record) {
-                guard let key = value.key else { continue }
+                guard var key = value.key else { continue }
+                // The hour that autumn repeats has sums of its own.
+                if sums[key]?.labels.contains(label) == true, value.start?.offset == nil,
+                    value.zone.boundaries(at: key.time).count > 1
+                {
+                    key = RowReader.Key(device: key.device, time: key.time + 1)
+                }
                 count += 1
                 guard var sum = sums[key] else {
                     sums[key] = Sum(value: value, lines: [record.line], labels: [label])

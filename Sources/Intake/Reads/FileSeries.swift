@@ -25,6 +25,8 @@ package struct FileSeries: Sendable {
     /// By position, for the devices that have any.
     private var quirks: [Int: Quirks] = [:]
     private var latestPosition = 0
+    /// By position; empty unless the values are counters that restart.
+    var counted: [SeriesSurvey.Counted] = []
     /// Rows with a value, of all devices.
     package private(set) var rows = 0
     /// Whether no device has rows on both sides of another device's.
@@ -61,7 +63,11 @@ package struct FileSeries: Sendable {
     }
 
     private subscript(position: Int) -> SeriesSurvey {
-        position < surveys.count ? surveys[position] : log.survey(chains[position - surveys.count])
+        var survey =
+            position < surveys.count
+            ? surveys[position] : log.survey(chains[position - surveys.count])
+        if !counted.isEmpty { survey.counted = counted[position] }
+        return survey
     }
 
     /// - Parameter end: of the row's window, where it tells both.

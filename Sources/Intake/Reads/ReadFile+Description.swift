@@ -7,6 +7,14 @@ extension ReadFile {
     /// Whether times without an offset are read as UTC.
     package var isUTC: Bool { reader.options.timeZone == .utc }
 
+    /// Whether the file states its unit, which no option overrules.
+    package var statesUnit: Bool { columns.hasUnit }
+
+    /// Whether a row's only time closes its period.
+    package var isStampedAtEnd: Bool {
+        !columns.hasWindows && (reader.options.timestampMeans == .end || reader.closedPeriod != nil)
+    }
+
     /// The order of day and month; nil if no date is ambiguous.
     package var dateOrder: DateOrder? { reader.order }
 
@@ -50,7 +58,8 @@ extension ReadFile {
     }
 
     private var settledStep: Step? {
-        reader.options.intervalSeconds.map { .seconds(Int($0)) } ?? commonStep ?? .day
+        if let period = reader.closedPeriod { return period }
+        return reader.options.intervalSeconds.map { .seconds(Int($0)) } ?? commonStep ?? .day
     }
 
     /// Options that make the same of a part of the file as of all of it.
@@ -58,6 +67,7 @@ extension ReadFile {
         let options = reader.options
         var settled: [(choice: ReadChoice, value: String)] = []
         if let device = options.deviceExternalID { settled.append((.device, device.text)) }
+        if let sheet = options.sheet { settled.append((.sheet, sheet)) }
         for name in options.columns { settled.append((.column, name)) }
         for condition in options.only {
             settled.append((.only, "\(condition.column)=\(condition.text)"))
@@ -66,22 +76,31 @@ extension ReadFile {
         if let order = reader.order { settled.append((.dates, order.rawValue)) }
         if case .known(let mark) = reader.decimal { settled.append((.decimal, mark.rawValue)) }
         if options.timeZone != .utc { settled.append((.timeZone, options.timeZone.name)) }
-        guard !columns.hasWindows else { return settled }
-        if options.timestampMeans == .end { settled.append((.timestamp, "end")) }
-        if kind == .energy, case .seconds(let seconds)? = settledStep, seconds != 86_400 {
+        let isCounter = kind != .energy && !columns.hasWindows
+        if let stated = isCounter ? .aggregate : options.kind {
+            settled.append((.kind, "\(stated)"))
+        }
+        if let meaning = options.timestampMeans { settled.append((.timestamp, meaning.rawValue)) }
+        if let seconds = options.intervalSeconds {
+            settled.append((.interval, "\(seconds)"))
+        } else if !columns.hasWindows, kind == .energy, !hasVaryingPeriods,
+            case .seconds(let seconds)? = settledStep, seconds != 86_400,
+            lengths.allSatisfy({ $0 == nil || $0?.common == settledStep })
+        {
             settled.append((.interval, "\(seconds)"))
         }
-        if kind != .energy { settled.append((.kind, "aggregate")) }
         return settled
     }
 
     /// Some lines of the file as CSV below its header, each with a reason in a column of its own.
-    package func text(of reasons: [Int: String]) throws(IntakeError) -> String {
+    package func text(of reasons: [Int: String], for language: Language? = nil) throws(IntakeError)
+        -> String
+    {
         // A sum can only be submitted again with all its rows.
         let added = reasons.flatMap { line, reason in (addedLines[line] ?? []).map { ($0, reason) }
         }
         return try table.text(
             of: reasons.merging(added) { own, _ in own },
-            header: (columns.headerLine, columns.names.count))
+            header: (columns.headerLine, columns.names.count), for: language)
     }
 }

@@ -10,9 +10,9 @@ import Wire
 package struct ReadFile: Sendable {
     package let table: TableFile
     private(set) var columns: ReadColumns
-    package private(set) var kind = ValueKind.energy
+    package internal(set) var kind = ValueKind.energy
     /// By device, what the file has of it.
-    package private(set) var series = FileSeries()
+    package internal(set) var series = FileSeries()
     /// Devices with the very values of another one, which most likely are one meter.
     /// Lanterns of one size that are paid for alike are many lanterns all the same.
     package var doubles: [ExternalID: ExternalID] { isDerived ? [:] : series.doubles }
@@ -32,14 +32,22 @@ package struct ReadFile: Sendable {
     /// Consumption only: the question to ask if its rows overlap, because they mix several series.
     private(set) var repeatedSeries: ReadQuestion?
 
+    /// The records in order of time, if the file's columns are days and its rows their hours.
+    var sortedRecords: [TableRecord]?
     /// The devices that have rows of the type `aggregate`.
     private var statedCounters: Set<ExternalID> = []
 
     /// - Throws: ``IntakeError``; ``IntakeError/question(_:)`` if the file is ambiguous.
     package init(_ table: TableFile, _ options: ReadOptions = ReadOptions()) throws(IntakeError) {
         try options.check()
+        if let unit = options.convertedUnit {
+            throw .invalidChoice(.unit, unit.rawValue, among: EnergyUnit.allCases.map(\.symbol))
+        }
+        let table = try table.forReadings(options)
+        let head = try table.head()
         self.table = table
-        columns = try ReadColumns(table.head(), options)
+        columns = try ReadColumns(head, of: table, options)
+        try columns.checkUnit(options, head)
         var options = options
         if columns.isStampedAtEnd { options.timestampMeans = .end }
         guard
@@ -52,6 +60,8 @@ package struct ReadFile: Sendable {
             throw .question(.unitMissing(column: energyColumns.first ?? ""))
         }
         try findForms(options)
+        try findHourNumbers()
+        try sortDayColumns()
         try findEnds()
         try findSign()
         try addRows()
@@ -59,7 +69,9 @@ package struct ReadFile: Sendable {
         try findKind(options)
         try surveyCounterParts(options)
         try checkEvidence()
+        try findClosingTimes()
         try findLengths(options)
+        try countRestartingCounters()
     }
 
     init(
@@ -90,7 +102,7 @@ package struct ReadFile: Sendable {
 
     /// Whether the rows must be put in order first: a counter counts from the one before it, and
     /// portals like to begin with today.
-    var isSorted: Bool { kind != .energy && series.isUnordered }
+    var isSorted: Bool { kind != .energy && series.isUnordered || sortedRecords != nil }
 
     /// Whether ``ReadRows`` gives all rows of one device before those of the next.
     package var isByDevice: Bool { series.areContiguous && (series.count < 2 || !isSorted) }
@@ -140,6 +152,14 @@ package struct ReadFile: Sendable {
             }
         }
         reader.order = try dates.order(unless: reader.order)
+        guard rows >= 2_000 else { return }
+        // The rows that were not seen may need what these have shown.
+        if reader.order == nil { reader.order = dates.shownOrder }
+        if options.decimalMark == nil, let mark = marks.first, marks.count == 1,
+            reader.decimal == .open || mark == .comma
+        {
+            reader.decimal = .known(mark)
+        }
     }
 
     /// Who writes “1 to 30 November” means all of the last day; most programs write the day after.
@@ -213,13 +233,10 @@ package struct ReadFile: Sendable {
 
     /// Calls `body` for each record below the header until it gives false.
     func forEachRecord(_ body: (TableRecord) -> Bool) throws(IntakeError) {
-        var records = try table.records()
-        while let found = try records.next() {
-            for case .success(let record) in found
-            where record.line > columns.headerLine && !record.isEmpty {
-                if !body(record) { return }
-            }
+        guard let sortedRecords else {
+            return try table.forEachRecord(below: columns.headerLine, body)
         }
+        for record in sortedRecords where !body(record) { return }
     }
 
     // MARK: Values
@@ -292,53 +309,12 @@ package struct ReadFile: Sendable {
         if let doubt = columns.doubt { throw .question(doubt) }
     }
 
-    mutating func findKind(_ options: ReadOptions) throws(IntakeError) {
-        let names = columns.energies.map { ColumnName([self.names($0)]) }
-        let isLifetime = names.allSatisfy(\.isLifetime)
-        let isReading = !columns.isOwn && names.allSatisfy(Vocabulary.counter.matches)
-        // Rows that say their kind or their window say what they are, unless the name differs.
-        guard columns.kind == nil, !columns.hasWindows || isReading || isLifetime else { return }
-        var votes: [ValueKind: Int] = [:]
-        var isOpen = false
-        for survey in series.values {
-            guard let step = survey.spacing.common else { continue }
-            if isLifetime, survey.shape.isSteady, survey.shape.rises > 0 {
-                votes[.counter, default: 0] += survey.rows
-            } else if let kind = survey.shape.kind(step: step),
-                kind != .energy || !mayBeCounter(survey.shape, step, isReading: isReading)
-            {
-                votes[kind, default: 0] += survey.rows
-            } else {
-                isOpen = true
-            }
-        }
-        let likely = votes.max { $0.value < $1.value }?.key
-        switch options.kind {
-        case .aggregate: kind = likely.flatMap { $0 == .energy ? nil : $0 } ?? .counter
-        case nil:
-            guard likely != nil || !isOpen else { throw .question(.counterOrEnergy) }
-            kind = likely ?? .energy
-        default: kind = .energy
-        }
-        if columns.hasWindows, kind != .energy { kind = .counter }
-    }
-
-    /// Whether a series too short to prove it may be a counter. drec's own layouts say energy.
-    private func mayBeCounter(_ shape: SeriesShape, _ step: Step, isReading: Bool) -> Bool {
-        guard !columns.isOwn, shape.isSteady else { return false }
-        return isReading && shape.rises > 0
-            || step.seconds >= SeriesShape.longRow && shape.isLikeCounter
-    }
-
-    private func names(_ energy: ReadColumns.Energy) -> String {
-        columns.names.indices.contains(energy.column) ? columns.names[energy.column] : ""
-    }
-
     mutating func findLengths(_ options: ReadOptions) throws(IntakeError) {
         guard !columns.hasWindows else { return }
+        let hasPower = columns.hasPower
         var counts: [Step: Int] = [:]
         for survey in series.values {
-            lengths.append(survey.spacing.lengths())
+            lengths.append(survey.spacing.lengths(isStrict: hasPower))
             if let step = survey.spacing.common { counts[step, default: 0] += survey.rows }
         }
         commonStep = counts.min { ($1.value, $0.key.seconds) < ($0.value, $1.key.seconds) }?.key
@@ -346,6 +322,7 @@ package struct ReadFile: Sendable {
             guard isSorted, series.rows > ReadRows.sortedLimit else { return }
             throw .question(.unsortedCounter)
         }
+        guard reader.closedPeriod == nil else { return }
         if let interval = options.intervalSeconds {
             let shortest = series.values.lazy.compactMap(\.spacing.shortest).min {
                 $0.seconds < $1.seconds
@@ -354,7 +331,9 @@ package struct ReadFile: Sendable {
             throw .question(.intervalTooLong(specified: interval, found: shortest.seconds))
         }
         if series.values.contains(where: \.spacing.isIrregular) {
-            throw .question(.unevenRows)
+            guard hasPower else { throw .question(.unevenRows) }
+            let line = columns.headerLine + 1
+            throw .row(RowProblem(line: line, message: ValueProblem.unevenPower.message), in: table)
         }
         guard commonStep == nil else { return }
         let open = series.all.compactMap { id, survey in

@@ -84,8 +84,8 @@ package struct ReadOptions: Sendable {
     package var deviceExternalID: ExternalID?
     /// Devices that are known: columns that bear their names are theirs.
     package var devices: Set<ExternalID> = []
-    /// Which end of its window the one time of a row is.
-    package var timestampMeans = TimestampMeaning.start
+    /// Which end of its window the one time of a row is; else what the file shows.
+    package var timestampMeans: TimestampMeaning?
     /// Length of the window of a row with one time; else the distance between rows. A whole number
     /// of days means calendar days where the time has no offset, so that the windows of a place
     /// with summer time touch.
@@ -98,6 +98,12 @@ package struct ReadOptions: Sendable {
     package var kind: ProtoReadKind?
     /// The unit where the file has none.
     package var unit: EnergyUnit?
+    /// The same for consumption that is not in watt-hours.
+    package var convertedUnit: ConvertedUnit?
+    /// The sheet of a workbook; else the only one with dated values.
+    package var sheet: String?
+    /// The year of columns such as `Jan`, if the file names none.
+    package var year: Int?
     /// Columns of energy, where the file has several; their values are added up.
     package var columns: [String] = []
     /// Columns and a text that rows must have there. Rows of one window that have different texts
@@ -114,7 +120,7 @@ package struct ReadOptions: Sendable {
     package static let maximumIntervalSeconds: UInt64 = 366 * Timestamp.secondsPerDay
 
     package init(
-        deviceExternalID: ExternalID? = nil, timestampMeans: TimestampMeaning = .start,
+        deviceExternalID: ExternalID? = nil, timestampMeans: TimestampMeaning? = nil,
         intervalSeconds: UInt64? = nil, timeZone: Zone = .assumedUTC, kind: ProtoReadKind? = nil
     ) {
         self.deviceExternalID = deviceExternalID

@@ -19,8 +19,10 @@ package struct ReadRows {
     private var isFinished = false
     /// The time of each device's last row, where clocks change.
     private var latest: [ExternalID: Timestamp] = [:]
-    /// The last value of counters that start again each day.
+    /// The last value of counters that start again each month or year.
     private var counters: [ExternalID: (time: Timestamp, value: NanoWattHours)] = [:]
+    private var dayCounters: [ExternalID: DayCounter] = [:]
+    private var clockChanges = ClockChanges()
     /// The end of each device's last delta, if that had no usable value.
     private var passedOver: [ExternalID: Timestamp] = [:]
     /// The finest written digit so far, as a power of ten of 10⁻⁹ Wh; at most 1 kWh.
@@ -90,6 +92,8 @@ package struct ReadRows {
                     if file.columns.isConsumption { noteZone(of: value) }
                     guard var read = try read(value, record) else { continue }
                     if file.columns.energies.first?.slot != nil { read.slot = slot }
+                    if file.table.hasPeriodColumns { read.slot = record.part + slot }
+                    if value.isPower { read = try energy(ofPower: read, value, record) }
                     waiting.append(.success(read))
                     if value.zone != .utc { latest[value.device] = read.start ?? read.end }
                 }
@@ -121,6 +125,7 @@ package struct ReadRows {
         _ value: RowReader.Value, _ record: TableRecord
     ) throws(RowProblem) -> ReadRecord? {
         let columns = file.columns
+        if let row = rowNearClockChange(value) { return try read(value, record, near: row) }
         if columns.hasWindows || columns.kind != nil || file.kind == .counter {
             guard let read = try windowed(value, record) else { return nil }
             if file.kind == .counter, let time = file.series.quirks(of: value.device)?.tooHighAt,
@@ -174,24 +179,72 @@ package struct ReadRows {
         return record.read(value, start, end, value.energy)
     }
 
+    /// Nil unless the value is the energy of a short period in local time, and the clocks change.
+    /// drec's own layouts must state their offsets instead.
+    private func rowNearClockChange(_ value: RowReader.Value) -> ClockChanges.Row? {
+        let columns = file.columns
+        guard !columns.isOwn, file.kind == .energy, value.kind != .aggregate,
+            let time = value.start, time.offset == nil, value.zone.changes(near: time.wallSeconds),
+            !columns.utcTimes.contains(columns.start?.column ?? -1), !value.lacksRepeatedHour
+        else { return nil }
+        if let end = value.end {
+            let isShort = abs(end.wallSeconds - time.wallSeconds) <= 7_200 && end.offset == nil
+            return isShort ? .between(time.wallSeconds, end.wallSeconds) : nil
+        }
+        let isEnd = file.reader.options.timestampMeans == .end
+        let seconds = file.step(of: value.device, at: time, isEnd: isEnd).seconds
+        guard !columns.hasWindows, seconds <= 3_600 else { return nil }
+        return isEnd
+            ? .ending(time.wallSeconds, seconds: seconds)
+            : .starting(time.wallSeconds, seconds: seconds)
+    }
+
+    private mutating func read(
+        _ value: RowReader.Value, _ record: TableRecord, near row: ClockChanges.Row
+    ) throws(RowProblem) -> ReadRecord? {
+        do throws(ValueProblem) {
+            guard let window = try clockChanges.window(of: row, value) else { return nil }
+            return record.read(
+                value, try WrittenTime.timestamp(window.lowerBound),
+                try WrittenTime.timestamp(window.upperBound), value.energy)
+        } catch {
+            throw file.reader.problem(file.columns.start?.column, record, error)
+        }
+    }
+
+    /// The power of a day or a month is its peak, not its mean.
+    private func energy(
+        ofPower read: ReadRecord, _ value: RowReader.Value, _ record: TableRecord
+    ) throws(RowProblem) -> ReadRecord {
+        var seconds: UInt64 = read.start.map { read.end.rawValue - $0.rawValue } ?? .max
+        if let slot = file.columns.energies[0].slot { seconds = UInt64(slot.count) }
+        guard seconds <= 3_600, let energy = value.energy.scaled(by: UInt128(seconds), over: 3_600)
+        else { throw file.reader.problem(file.columns.energies[0].column, record, .unevenPower) }
+        return record.read(value, read.start, read.end, energy)
+    }
+
     /// What a counter that starts again each month or year counted until the end of its row.
     private mutating func ofMonthOrYear(
         _ value: RowReader.Value, _ stamp: WrittenTime, _ start: Timestamp, _ end: Timestamp,
         _ record: TableRecord
     ) -> ReadRecord? {
-        defer { counters[value.device] = (end, value.energy) }
         let day = CivilDay(Timestamp(UInt64(clamping: stamp.wallSeconds)))
         let month = file.kind == .counterOfYear ? 1 : day.month
         guard let first = CivilDay(year: day.year, month: month, day: 1),
             let begin = try? stamp.later(by: Int(first.start.rawValue) - stamp.wallSeconds)
                 .moment(in: value.zone)
         else { return nil }
-        guard let last = counters[value.device] else {
+        guard let last = counters.updateValue((end, value.energy), forKey: value.device) else {
             return record.read(value, min(begin, start), end, value.energy)
         }
         guard last.time < end else { return nil }
         // An hour's difference is a change of the clocks.
-        let isSamePeriod = last.time.rawValue > begin.rawValue + 3_600 && last.value <= value.energy
+        let isSamePeriod = last.time.rawValue > begin.rawValue + 3_600
+        // The next value that is back at the level also covers the time of a dip.
+        if isSamePeriod, value.energy < last.value {
+            counters[value.device] = last
+            return nil
+        }
         let gain = NanoWattHours(value.energy.rawValue - (isSamePeriod ? last.value.rawValue : 0))
         return gain.map { record.read(value, max(last.time, min(begin, start)), end, $0) }
     }
@@ -241,29 +294,26 @@ package struct ReadRows {
         midnight.wallSeconds = wall - wall % day
         // A counter is read at the end of what it counted.
         let start = try self.moment(midnight, file.columns.start, value, record)
-        defer { counters[value.device] = (moment, value.energy) }
-        if let last = counters[value.device], last.time < moment, last.value <= value.energy,
-            last.time >= start || last.value == value.energy
-        {
-            // At midnight itself a counter may show the day before still.
-            guard let gain = NanoWattHours(value.energy.rawValue - last.value.rawValue),
-                max(last.time, start) < moment
-            else { return nil }
-            return record.read(value, max(last.time, start), moment, gain)
+        let now = Int(moment.rawValue)
+        let shown = value.energy.rawValue
+        if var counter = dayCounters[value.device] {
+            let last = Timestamp(UInt64(counter.time))
+            guard last < moment else { return nil }
+            // In a file of UTC times, the plant's day goes on across the file's midnight.
+            if last >= start || now - counter.time <= 7_200 || shown == 0 || counter.shows(shown) {
+                let gain = counter.gain(to: shown, at: now)
+                dayCounters[value.device] = counter
+                let from = gain > 0 && (gain < shown || start == moment) ? last : max(last, start)
+                guard from < moment else { return nil }
+                return NanoWattHours(gain).map { record.read(value, from, moment, $0) }
+            }
         }
-        // In a file of UTC times, the plant's day goes on across the file's midnight.
-        if let last = counters[value.device], last.time < moment, last.value.rawValue > 0,
-            moment.rawValue - last.time.rawValue <= 7_200, last.value < value.energy,
-            let gain = NanoWattHours(value.energy.rawValue - last.value.rawValue)
-        {
-            return record.read(value, last.time, moment, gain)
-        }
-        let isFirstOfDay = counters[value.device].map { $0.time < start } ?? true
+        // At midnight itself a counter may show the day before still.
         let isStale =
-            file.series.quirks(of: value.device)?.staleDays.contains(stamp.dayNumber) == true
-        guard start < moment, !(isFirstOfDay && isStale) else { return nil }
-        let from = counters[value.device].map { max($0.time, start) } ?? start
-        return from < moment ? record.read(value, from, moment, value.energy) : nil
+            start >= moment
+            || file.series.quirks(of: value.device)?.staleDays.contains(stamp.dayNumber) == true
+        dayCounters[value.device] = DayCounter(shown, at: now, isStale: isStale)
+        return isStale ? nil : record.read(value, start, moment, value.energy)
     }
 
     private func moment(
@@ -284,6 +334,7 @@ package struct ReadRows {
 extension ReadFile {
     /// The length of a row's window.
     func step(of device: ExternalID, at time: WrittenTime, isEnd: Bool) -> Step {
+        if let period = reader.closedPeriod { return period }
         if let interval = reader.options.intervalSeconds { return .seconds(Int(interval)) }
         if time.precision == .month { return .months(1) }
         let usual = reader.options.usualSeconds[device].map { Step.seconds(Int($0)) }

@@ -19,10 +19,16 @@ struct RowReader: Sendable {
         var lastDigit = 0
         /// Whether it is a sum that lacks one of its parts.
         var isPartial = false
+        /// Whether it is mean power, so that `energy` is that of an hour.
+        var isPower = false
+        var lacksRepeatedHour = false
 
         var key: Key? { (start ?? end).map { Key(device: device, time: $0.axis) } }
 
         mutating func add(_ other: Value, line: Int) throws(RowProblem) {
+            guard isPower == other.isPower else {
+                throw RowProblem(line: line, message: Phrase("power and energy cannot be added up"))
+            }
             guard let sum = NanoWattHours(energy.rawValue + other.energy.rawValue) else {
                 throw RowProblem(line: line, message: Phrase("the sum is beyond 2⁶⁴ Wh"))
             }
@@ -47,11 +53,14 @@ struct RowReader: Sendable {
     }
 
     let columns: ReadColumns
-    let options: ReadOptions
+    var options: ReadOptions
     var order: DateOrder?
     var decimal: DecimalRule
     /// Whether a window that ends with a day has all of it; nil if the question does not arise.
     var hasWholeEnds: Bool?
+    /// The length of periods that are dated by their last day.
+    var closedPeriod: Step?
+    var hourNumbers: HourNumbers?
     /// Zones that are loaded already, by name.
     var zones: [String: Zone] = [:]
     /// Whether generation is written as negative numbers.
@@ -63,6 +72,7 @@ struct RowReader: Sendable {
 
     /// Reads a record, a value for each column of energy.
     func read(_ record: TableRecord) throws(RowProblem) -> [Outcome] {
+        if prepared != nil, record.part > 0 { return [] }
         let outcomes: [Outcome] =
             if let prepared { try prepared[record.line]?.get() ?? [.skipped] } else {
                 try cells(of: record)
@@ -76,6 +86,7 @@ struct RowReader: Sendable {
     /// Whether the row filter keeps a row.
     func isChosen(_ record: TableRecord) -> Bool {
         columns.conditions.allSatisfy { $0.texts[text($0.column, record).nameKey] != nil }
+            && !columns.excluded.contains { $0.value.contains(record.text($0.key)) }
     }
 
     private func cells(of record: TableRecord) throws(RowProblem) -> [Outcome] {
@@ -83,7 +94,23 @@ struct RowReader: Sendable {
         if columns.isOwn { try record.check(columns: columns.names.count) }
         if isRemark(record) { return [.skipped] }
         var outcomes: [Outcome] = []
-        for energy in columns.energies { outcomes.append(try read(record, energy)) }
+        var device = try device(of: record, columns.energies.first)
+        let kind = try told(columns.kind, record, RowReader.kind) ?? options.kind
+        let zone = try zone(of: record) ?? options.timeZone
+        let times = try times(of: record, in: zone)
+        var slots: [Times]?
+        if columns.energies.first?.slot != nil, let day = times.start {
+            slots = self.slots(of: record, on: day, in: zone)
+        }
+        for (index, energy) in columns.energies.enumerated() {
+            if index == slots?.count { break }
+            if energy.device != nil { device = try self.device(of: record, energy) }
+            let own = slots?[index] ?? times
+            let value = Value(
+                device: device, start: own.start, end: own.end, energy: NanoWattHours(WattHours(0)),
+                kind: kind, zone: zone, lacksRepeatedHour: own.lacksRepeatedHour)
+            outcomes.append(try read(record, energy, into: value))
+        }
         guard columns.isSum else { return outcomes }
         var (sum, parts): (Value?, Int) = (nil, 0)
         for case .value(let value) in outcomes {
@@ -95,25 +122,8 @@ struct RowReader: Sendable {
     }
 
     private func read(
-        _ record: TableRecord, _ column: ReadColumns.Energy
+        _ record: TableRecord, _ column: ReadColumns.Energy, into value: Value
     ) throws(RowProblem) -> Outcome {
-        let device = try device(of: record, column)
-        let kind = try told(columns.kind, record, RowReader.kind)
-        let zone = try zone(of: record)
-        var start = try time(columns.start, record)
-        var end = try time(columns.end, record)
-        if let slot = column.slot {
-            (start, end) = (start?.later(by: slot.lowerBound), start?.later(by: slot.upperBound))
-        } else if let from = start, let until = end, hasClockAsEnd(record) {
-            // Utilities name the last minute: 00:00 to 00:59.
-            if until.wallSeconds % 900 == 840 { end?.wallSeconds += 60 }
-            // 23:00 to 00:00, both beside the date of the first.
-            if end?.wallSeconds ?? 0 <= from.wallSeconds { end?.wallSeconds += 86_400 }
-        }
-        if hasWholeEnds == true, let last = end, last.isDay {
-            end?.wallSeconds =
-                columns.isConsumption ? last.wallSecondsAfter : last.wallSeconds + 86_400
-        }
         let written = text(column.column, record)
         guard !written.isNoValue else { return .blank }
         var (text, own) = RowReader.withoutUnit(written)
@@ -122,10 +132,18 @@ struct RowReader: Sendable {
         }
         // 12.5 kWh
         let unit: EnergyUnit = if let own { own } else { try unit(of: record, column) }
-        let energy: NanoWattHours
-        let lastDigit: Int
+        var value = value
         do throws(ValueProblem) {
-            (energy, lastDigit) = try unit.measurement(text, decimal)
+            let measured = try unit.measurement(text, decimal)
+            value.energy = measured.energy
+            value.lastDigit = measured.lastDigit
+            if own == nil, let conversion = stating(column, in: record).conversion {
+                guard let energy = conversion.convert(measured.energy) else {
+                    throw ValueProblem(Phrase("“{text}” is beyond 2⁶⁴ Wh", ["text": text.cell]))
+                }
+                value.energy = energy
+                value.isPower = conversion.isPower
+            }
             guard text.utf8.count < 10 || !RowReader.errorValues.contains(text.nameKey) else {
                 throw ValueProblem(
                     Phrase("“{text}” is a logger's code for no value", ["text": text.cell]))
@@ -133,10 +151,7 @@ struct RowReader: Sendable {
         } catch {
             throw problem(column.column, record, error)
         }
-        return .value(
-            Value(
-                device: device, start: start, end: end, energy: energy,
-                kind: kind ?? options.kind, zone: zone ?? options.timeZone, lastDigit: lastDigit))
+        return .value(value)
     }
 
     /// The device and the end of a delta, even if its value is missing or unreadable.
@@ -154,24 +169,32 @@ struct RowReader: Sendable {
 
     // MARK: Cells
 
-    private func zone(of record: TableRecord) throws(RowProblem) -> Zone? {
+    func zone(of record: TableRecord) throws(RowProblem) -> Zone? {
         try told(columns.zone, record) { name throws(ValueProblem) -> Zone? in
             if let known = zones[name] { known } else { try Zone.named(name) }
         }
     }
 
+    /// The unit in which a number is parsed. One that is converted afterwards is parsed as kWh.
     func unit(
         of record: TableRecord, _ column: ReadColumns.Energy
     ) throws(RowProblem) -> EnergyUnit {
-        let place = columns.unit ?? column.column
-        if let place = columns.unit, column.unit == nil || !text(place, record).isEmpty {
-            if let unit = options.unit { return unit }
+        let stated = stating(column, in: record)
+        if let place = columns.unit, stated.column != place, !text(place, record).isEmpty {
             return try told(place, record, EnergyUnit.init(name:))
         }
-        guard let unit = options.unit ?? column.unit else {
-            throw problem(place, record, ValueProblem.noUnit)
+        if stated.conversion != nil { return .kilowattHour }
+        guard let unit = stated.unit ?? options.unit else {
+            throw problem(columns.unit ?? column.column, record, ValueProblem.noUnit)
         }
         return unit
+    }
+
+    /// The row's own unit if it is a known label, or else the column's.
+    private func stating(_ column: ReadColumns.Energy, in record: TableRecord) -> ReadColumns.Energy
+    {
+        columns.rowUnits.isEmpty
+            ? column : columns.rowUnits[record.text(columns.unit), default: column]
     }
 
     static func withoutUnit(_ text: String) -> (String, EnergyUnit?) {
@@ -197,7 +220,9 @@ struct RowReader: Sendable {
         if let device = column?.device ?? columns.site { return device }
         if columns.isConsumption {
             return try told(columns.device, record) { _ throws(ValueProblem) in
-                ExternalID(site: try ConsumptionFile.name(record.text(columns.device)))
+                let meter = columns.meter.map { " (\(record.text($0)))" } ?? ""
+                return ExternalID(
+                    site: try ConsumptionFile.name(record.text(columns.device) + meter))
             }
         }
         // Somebody else's file names a plant by the portal's own name.
@@ -220,44 +245,6 @@ struct RowReader: Sendable {
         }
     }
 
-    /// Nil where the row leaves it out.
-    private func time(
-        _ time: ReadColumns.Time?, _ record: TableRecord
-    ) throws(RowProblem) -> WrittenTime? {
-        guard let time else { return nil }
-        let cell: String = text(time.column, record)
-        guard !cell.isEmpty else { return nil }
-        var written = half(time.clock == nil ? time.half : nil, of: cell)
-        if let clock = time.clock { written += " " + half(time.half, of: text(clock, record)) }
-        do {
-            return try WrittenTime(written, order: order)
-        } catch {
-            throw problem(time.column, record, error)
-        }
-    }
-
-    /// The text of a time without a clock that has its own column.
-    func date(_ time: ReadColumns.Time, _ record: TableRecord) -> String {
-        half(time.clock == nil ? time.half : nil, of: text(time.column, record))
-    }
-
-    private func half(_ half: ReadColumns.Time.Half?, of text: String) -> String {
-        guard let half, let period = PeriodText(text) else { return text }
-        return half == .start ? period.start : period.fullEnd
-    }
-
-    private func hasClockAsEnd(_ record: TableRecord) -> Bool {
-        guard let end = columns.end else { return false }
-        return end.clock != nil
-            || end.half != nil && PeriodText(text(end.column, record))?.endsWithClock == true
-    }
-
-    /// When a row is of, on the clock of the file.
-    func time(of record: TableRecord) -> Int? {
-        let place = text(columns.end?.column ?? -1, record).isEmpty ? columns.start : columns.end
-        return (try? time(place, record))?.axis
-    }
-
     /// A row without a time that is no read: totals, units below the header, or who made the file.
     ///
     /// In our own layouts a row of a device is one that was meant, and is told what it lacks.
@@ -269,10 +256,19 @@ struct RowReader: Sendable {
             guard let time else { return false }
             return text(time.column, record).contains { $0.isNumber }
         }
-        guard !hasNumber(columns.start), !hasNumber(columns.end) else { return false }
+        guard !hasNumber(columns.start), !hasNumber(columns.end) else {
+            return columns.isConsumption && isFootnote(record)
+        }
         guard columns.isOwn, let place = columns.device else { return true }
         let device = text(place, record).lowercased()
         return device.isEmpty || RowReader.totals.contains(device)
+    }
+
+    /// A note such as "Downloaded on 3 May 2026" has digits, but neither a time nor a value.
+    private func isFootnote(_ record: TableRecord) -> Bool {
+        guard record.text(columns.start?.column).first?.isLetter == true else { return false }
+        return !record.fields.contains { TableHead.isNumber(RowReader.withoutUnit($0.trimmed).0) }
+            && TableHead.timePlace(record) == nil
     }
 
     /// The digits of the largest 32-bit numbers, which Modbus devices send instead of a value.

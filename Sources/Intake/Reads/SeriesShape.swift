@@ -32,6 +32,12 @@ struct SeriesShape: Sendable {
     private var climb: ClosedRange<Int>?
     private var climbRises = 0
     private var isClimb = false
+    /// The same for a climb that single falls do not end, but only a night.
+    private var dentedClimb: ClosedRange<Int>?
+    private var isDentedClimb = false
+    private var hasJustFallen = false
+    private var smallestAboveZero = UInt128.max
+    private var monthlyResets = 0
     private var smallest = UInt128.max
     private var largest: UInt128 = 0
     private var earliest = Int.max
@@ -48,6 +54,10 @@ struct SeriesShape: Sendable {
         largest = max(largest, before.value, after.value)
         earliest = min(earliest, before.time)
         latest = max(latest, after.time)
+        if after.value > 0 { smallestAboveZero = min(smallestAboveZero, after.value) }
+        if after.value != before.value {
+            followDents(before.time...after.time, isRise: after.value > before.value)
+        }
         if after.value > before.value {
             rises += 1
             climbRises += 1
@@ -68,12 +78,50 @@ struct SeriesShape: Sendable {
             // Local midnight with an offset lies in the day before, by UTC.
             let (one, other) = (CivilDay(noonAfter: before.time), CivilDay(noonAfter: after.time))
             if one.year != other.year { yearlyFalls += 1 }
-            if (one.year, one.month) != (other.year, other.month) { monthlyFalls += 1 }
+            if (one.year, one.month) != (other.year, other.month) {
+                monthlyFalls += 1
+                if after.value <= before.value / 5 { monthlyResets += 1 }
+            }
         }
+    }
+
+    private mutating func followDents(_ window: ClosedRange<Int>, isRise: Bool) {
+        defer { hasJustFallen = !isRise }
+        guard isRise else {
+            if hasJustFallen { dentedClimb = nil }
+            return
+        }
+        let pause: Int = 4 * 3_600
+        guard window.count <= pause else { return }
+        var climb: ClosedRange<Int> = window
+        if let known = dentedClimb,
+            known.overlaps(window.lowerBound - pause...window.upperBound + pause)
+        {
+            climb =
+                min(known.lowerBound, window.lowerBound)...max(known.upperBound, window.upperBound)
+        }
+        dentedClimb = climb
+        if climb.upperBound - climb.lowerBound > SeriesShape.longestMorning { isDentedClimb = true }
+    }
+
+    /// Which counter the values are, if they are one.
+    func counterKind(step: Step) -> ValueKind {
+        // A lifetime counter that shows 0 while its inverter sleeps has not restarted.
+        guard resets > 0, smallestAboveZero <= largest / 2 else { return .counter }
+        let days = (latest - earliest) / Step.day.seconds
+        guard step.seconds >= SeriesShape.longRow else {
+            return resets * 2 >= days ? .counterOfDay : .counter
+        }
+        let isMonthly = step == .day && monthlyResets > 0 && monthlyResets >= days / 31
+        return isMonthly ? .counterOfMonth : .counter
     }
 
     /// Whether the values never fall.
     var isSteady: Bool { resets == 0 && falls == 0 }
+
+    var isOneDayFromNearZero: Bool {
+        rises > 0 && latest - earliest < Step.day.seconds && smallestAboveZero <= largest / 2
+    }
 
     /// Whether a few rising values go on like a counter: in even steps, from near 0 or far from it.
     var isLikeCounter: Bool {
@@ -94,16 +142,16 @@ struct SeriesShape: Sendable {
                 }
                 if drops == monthlyFalls, isDaily { return .counterOfMonth }
                 // A counter with a wrong value or a new meter.
-                if rises >= 12 * drops { return nil }
+                if rises >= 12 * drops || counterKind(step: step) == .counterOfMonth { return nil }
             }
             // Six days, each sunnier than the one before, are luck; thirteen do not come.
             guard isSteady, rises >= 5 else { return .energy }
             return rises >= 12 ? .counter : nil
         }
-        if isClimb, falls * 10 <= rises {
-            let days = Double(latest - earliest) / Double(Timestamp.secondsPerDay)
-            return resets > 0 && Double(resets) * 2 >= days.rounded(.down)
-                ? .counterOfDay : .counter
+        if isClimb, falls * 10 <= rises { return counterKind(step: step) }
+        // Energy falls about as often as it rises, and a counter with dips far less often.
+        if isDentedClimb, rises >= 4, falls * 3 <= rises, (falls + resets) * 2 <= rises {
+            return nil
         }
         // A counter of years changes little in a morning.
         if isSteady, rises >= 4, smallest > largest - smallest { return .counter }

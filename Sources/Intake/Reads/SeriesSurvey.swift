@@ -14,6 +14,28 @@ package struct SeriesSurvey: Sendable {
     private var end = Int.min
     private(set) var spacing = Spacing()
     private(set) var shape = SeriesShape()
+    private(set) var edges = TimeEdges()
+    /// The readings of a counter that restarts. Only rows in order of time show them.
+    var counted = Counted()
+
+    /// A sum of readings, in 10⁻⁹ Wh.
+    struct Counted {
+        private(set) var total: UInt128 = 0
+        private(set) var biggestDay: UInt128 = 0
+        private var day: UInt64 = 0
+        private var ofDay: UInt128 = 0
+
+        mutating func add(_ read: ReadRecord) {
+            guard let start = read.start, start < read.end else { return }
+            let days = max(1, (read.end.rawValue - start.rawValue) / Timestamp.secondsPerDay)
+            if start.rawValue / Timestamp.secondsPerDay != day { ofDay = 0 }
+            day = start.rawValue / Timestamp.secondsPerDay
+            total &+= read.nanoWattHours.rawValue
+            ofDay &+= read.nanoWattHours.rawValue / UInt128(days)
+            biggestDay = max(biggestDay, ofDay)
+        }
+    }
+
     /// Whether a row's time is a moment, and no day: then one row alone has no length.
     private(set) var hasClock = false
 
@@ -41,13 +63,11 @@ package struct SeriesSurvey: Sendable {
 
     /// All values, in 10⁻⁹ Wh.
     private var sum: UInt128 = 0
-    /// What the values rose by, and what they began with after each fall.
+    /// What the values rose by.
     private var gain: UInt128 = 0
-    private var restarts: UInt128 = 0
     private var previous: (time: WrittenTime, value: UInt128)?
     /// The value of the earliest row, and the largest of all others.
     private var firstValue: UInt128 = 0
-    private var firstDay = 0
     private var mostOfOthers: UInt128 = 0
     /// The offsets of rows next to a change of the clocks, by their time on the wall clock.
     private(set) var offsets: [Int: Int] = [:]
@@ -75,7 +95,8 @@ package struct SeriesSurvey: Sendable {
             digest &+= SeriesSurvey.mixed(UInt64(bitPattern: Int64(axis)), UInt64(clamping: value))
         }
         mostOfOthers = max(mostOfOthers, axis < first ? firstValue : value)
-        if axis < first { (firstValue, firstDay) = (value, time.dayNumber) }
+        if axis < first { firstValue = value }
+        if end == nil { edges.add(time) }
         first = min(first, axis)
         last = max(last, axis)
         if let end { self.end = max(self.end, end) }
@@ -124,7 +145,7 @@ package struct SeriesSurvey: Sendable {
         else { return }
         firstChange = (day, from.axis)
         let isMorning = from.wallSeconds % Int(Timestamp.secondsPerDay) < SeriesShape.longRow
-        if after.value < before.value, isMorning {
+        if after.value < before.value - before.value / 20, isMorning {
             staleDays.insert(day)
         } else {
             staleDays.remove(day)
@@ -150,10 +171,7 @@ package struct SeriesSurvey: Sendable {
     }
 
     private mutating func rise(from before: UInt128, to after: UInt128, within seconds: Int) {
-        guard after >= before else {
-            restarts &+= after
-            return
-        }
+        guard after >= before else { return }
         let step = after - before
         if before == 0, gain == 0, firstJump == nil, step > 0 {
             firstJump = step
@@ -174,14 +192,10 @@ package struct SeriesSurvey: Sendable {
 
     /// The energy that the rows stand for.
     package func energy(_ kind: ValueKind) -> WattHours {
-        let counted = gain &+ (beginsAsleep ? 0 : firstJump ?? 0)
-        return switch kind {
+        switch kind {
         case .energy: whole(sum)
-        case .counter: whole(counted)
-        case .counterOfDay, .counterOfMonth, .counterOfYear:
-            whole(
-                gain &+ (firstJump ?? 0) &+ restarts
-                    &+ (staleDays.contains(firstDay) ? 0 : firstValue))
+        case .counter: whole(gain &+ (beginsAsleep ? 0 : firstJump ?? 0))
+        case .counterOfDay, .counterOfMonth, .counterOfYear: whole(counted.total)
         }
     }
 
@@ -223,7 +237,9 @@ package struct SeriesSurvey: Sendable {
 
     /// The most in a day.
     package func biggestDay(_ kind: ValueKind) -> WattHours {
-        guard kind == .energy else { return whole(biggest.gain) }
+        guard kind == .energy else {
+            return whole(kind == .counter ? biggest.gain : counted.biggestDay)
+        }
         // A row with one time lasts until the next: a week's energy is not a day's.
         let days = end == .min ? (spacing.common?.seconds ?? 0) / Int(Timestamp.secondsPerDay) : 1
         return whole(biggest.sum / UInt128(max(1, days)))

@@ -59,6 +59,7 @@ struct Spacing: Sendable {
 
     /// More runs than this have no order in them.
     private static let runLimit = 20_000
+    static let shortestBill = 25 * Step.day.seconds
 
     private var runs: [Run] = []
     /// Distances that occur one after the other: others are holes.
@@ -79,7 +80,21 @@ struct Spacing: Sendable {
     }
 
     /// Whether rows have so many different distances that none of them is a window's length.
-    var isIrregular: Bool { runs.count >= Spacing.runLimit || (runs.count > 8 && steps.isEmpty) }
+    var isIrregular: Bool {
+        runs.count >= Spacing.runLimit || (runs.count > 8 && steps.isEmpty && !isLikeBills)
+    }
+
+    /// Whether at least half of the rows are about a month apart, or more.
+    var isLikeBills: Bool { median.map { $0.seconds >= Spacing.shortestBill } == true }
+
+    private var median: Step? {
+        var rest = runs.reduce(0) { $0 + $1.count } / 2
+        for run in runs.sorted(by: { $0.step.seconds < $1.step.seconds }) {
+            rest -= run.count
+            if rest < 0 { return run.step }
+        }
+        return nil
+    }
 
     /// The shortest distance between two rows.
     var shortest: Step? { runs.map(\.step).min { $0.seconds < $1.seconds } }
@@ -115,23 +130,46 @@ struct Spacing: Sendable {
     }
 
     /// The lengths in order of time, where they change; nil for a single row.
-    func lengths() -> Lengths? {
+    ///
+    /// - Parameter isStrict: whether a few equal holes must not pass for longer windows.
+    func lengths(isStrict: Bool = false) -> Lengths? {
         guard let common else { return nil }
-        let known = runs.filter { steps.contains($0.step) }.sorted { $0.from < $1.from }
+        let steps = isStrict ? Set(runs.filter { $0.count >= 6 }.map(\.step)) : steps
+        let shortestStep = steps.min { $0.seconds < $1.seconds }
+        let known = runs.filter {
+            steps.contains($0.step) && (!isStrict || $0.count >= 6 || $0.step == shortestStep)
+        }.sorted { $0.from < $1.from }
         var changes: [(from: Int, step: Step)] = []
         for run in known where changes.last?.step != run.step {
             changes.append((run.from, run.step))
         }
-        return Lengths(common: common, changes: changes.count > 1 ? changes : [])
+        var lengths = Lengths(common: common, changes: changes.count > 1 ? changes : [])
+        let bill: Step? = runs.count > 1 && isLikeBills ? median : nil
+        // A window ends at a neighbour that comes a little early, and a bill at the next bill.
+        for run in runs where !steps.contains(run.step) && run.step != common {
+            let usual = lengths.step(at: run.from, isEnd: false).seconds
+            let near = bill.map { Step.day.seconds..<$0.seconds * 3 / 2 } ?? usual * 3 / 4..<usual
+            guard near.contains(run.step.seconds), run.step.seconds < 2 * usual - usual / 10
+            else { continue }
+            lengths.after[run.from] = run.step
+            lengths.before[run.step.shift(run.from)] = run.step
+        }
+        return lengths
     }
 
     /// What ``Spacing`` found, for a row at a time.
     struct Lengths: Sendable {
         let common: Step
         fileprivate let changes: [(from: Int, step: Step)]
+        /// The lengths of single windows, by their start and by their end.
+        fileprivate var after: [Int: Step] = [:]
+        fileprivate var before: [Int: Step] = [:]
+
+        var isEven: Bool { changes.isEmpty && after.isEmpty }
 
         /// - Parameter isEnd: whether the row's time is the end of its window.
         func step(at time: Int, isEnd: Bool) -> Step {
+            if let single = isEnd ? before[time] : after[time] { return single }
             var (low, high) = (0, changes.count)
             while low < high {
                 let middle = (low + high) / 2

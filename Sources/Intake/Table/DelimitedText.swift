@@ -7,8 +7,11 @@ package enum DelimitedText {
     }
 
     /// A row with its line break.
-    package static func line(_ fields: [String]) -> String {
-        fields.map(quoted).joined(separator: ",") + "\r\n"
+    package static func line(_ fields: [String]) -> String { line(fields, separator: 0x2C) }
+
+    static func line(_ fields: [String], separator: UInt8) -> String {
+        let mark: String = String(UnicodeScalar(separator))
+        return fields.map { quoted($0, separator) }.joined(separator: mark) + "\r\n"
     }
 
     /// A cell of a user's file, made safe for spreadsheets. Signed numbers and cells that are
@@ -21,8 +24,8 @@ package enum DelimitedText {
             ? cell : SpreadsheetCell.guarded(cell)
     }
 
-    private static func quoted(_ field: String) -> String {
-        let isPlain = !field.utf8.contains { [0x22, 0x2C, 0x0A, 0x0D].contains($0) }
+    private static func quoted(_ field: String, _ separator: UInt8) -> String {
+        let isPlain = !field.utf8.contains { [0x22, separator, 0x0A, 0x0D].contains($0) }
         return isPlain ? field : "\"" + field.replacing("\"", with: "\"\"") + "\""
     }
 }

@@ -1,4 +1,4 @@
-import Localization
+package import Localization
 
 /// A file with a table in it, whatever it was saved as: text in any of the usual forms, compressed
 /// or not, or a workbook.
@@ -12,16 +12,20 @@ package struct TableFile: Sendable {
         /// What a program has in its hands.
         case memory([UInt8])
         case workbook(sheet: String, [UInt8])
+        /// The table that a Green Button feed was converted to.
+        case feed([UInt8])
     }
 
     /// As people named it.
     package let name: String
-    let content: Content
+    var content: Content
     let form: TableForm
     /// Size on the disk; nil where it is not read from there.
     package let byteCount: UInt64?
-    /// Columns whose cells are written out as dates while the table is read.
-    var calendar: CalendarColumns?
+    /// Applied in this order while the table is read.
+    var shapes: [any TableShape] = []
+    private(set) var workbook: Workbook?
+    var isSheetChosen = false
 
     /// The name of the sheet that is read, if the file is a workbook.
     package var sheet: String? {
@@ -37,7 +41,10 @@ package struct TableFile: Sendable {
         let file = try OpenFile(path: path)
         name = path
         byteCount = file.byteCount
-        content = try TableFile.content(of: file, sheet: sheet)
+        isSheetChosen = sheet != nil
+        var workbook: Workbook?
+        content = try TableFile.content(of: file, sheet: sheet, &workbook).converted(name: path)
+        self.workbook = workbook
         form = try TableFile.form(of: content, name: path)
     }
 
@@ -45,19 +52,30 @@ package struct TableFile: Sendable {
     package init(name: String = "the table", bytes: [UInt8]) throws(IntakeError) {
         self.name = name
         byteCount = nil
-        content = .memory(bytes)
+        content = try Content.memory(bytes).converted(name: name)
         form = try TableFile.form(of: content, name: name)
     }
 
     /// Its records from the beginning.
     package func records() throws(IntakeError) -> TableRecords {
-        TableRecords(try content.stream(), form: form, name: name, calendar: calendar)
+        TableRecords(try content.stream(), form: form, name: name, shapes: shapes)
+    }
+
+    /// Calls `body` for each record below a line that is not blank, until it returns false.
+    func forEachRecord(below line: Int, _ body: (TableRecord) -> Bool) throws(IntakeError) {
+        var records = try records()
+        while let found = try records.next() {
+            for case .success(let record) in found where record.line > line && !record.isEmpty {
+                if !body(record) { return }
+            }
+        }
     }
 
     private static func form(
         of content: Content, name: String
     ) throws(IntakeError) -> TableForm {
         if case .workbook = content { return .workbook }
+        if case .feed = content { return .workbook }
         let start = try content.stream().read()
         if let reason = FileKind.reason(notText: start) {
             throw .unsuitable(path: name, reason: reason)
@@ -66,14 +84,16 @@ package struct TableFile: Sendable {
     }
 
     private static func content(
-        of file: OpenFile, sheet: String?
+        of file: OpenFile, sheet: String?, _ workbook: inout Workbook?
     ) throws(IntakeError) -> Content {
         let start = try file.read(at: 0)
         if start.starts(with: FileKind.gzip) { return .gzip(file) }
         guard start.starts(with: FileKind.zip) else { return .plain(file) }
         let members = try ZipArchive(file).members()
         if members.contains(where: { $0.name == "xl/workbook.xml" }) {
-            let text = try Workbook(file, members).text(ofSheet: sheet)
+            let book = Workbook(file, members)
+            workbook = book
+            let text = try book.text(ofSheet: sheet)
             return .workbook(sheet: text.sheet, text.bytes)
         }
         let tables = members.filter { member in
@@ -93,12 +113,17 @@ package struct TableFile: Sendable {
 }
 
 extension TableFile.Content {
+    fileprivate func converted(name: String) throws(IntakeError) -> Self {
+        guard GreenButtonFeed.isFeed(try stream().read()) else { return self }
+        return .feed(try GreenButtonFeed.table(of: stream(), name: name))
+    }
+
     func stream() throws(IntakeError) -> any ByteStream {
         switch self {
         case .plain(let file): PlainBytes(file)
         case .gzip(let file): try GzipBytes(file)
         case .member(let file, let member): try ZipMemberBytes(file, member)
-        case .memory(let bytes), .workbook(_, let bytes): MemoryBytes(bytes)
+        case .memory(let bytes), .workbook(_, let bytes), .feed(let bytes): MemoryBytes(bytes)
         }
     }
 }
@@ -110,15 +135,15 @@ package struct TableRecords {
 
     private let stream: any ByteStream
     private let name: String
-    private let calendar: CalendarColumns?
+    private var shapes: [any TableShape]
     private var gap = 0
     private var records: DelimitedRecords
     private var transcoder: UTF16Transcoder?
     private var skippedLines: Int
     private var isFinished = false
 
-    init(_ stream: any ByteStream, form: TableForm, name: String, calendar: CalendarColumns?) {
-        self.calendar = calendar
+    init(_ stream: any ByteStream, form: TableForm, name: String, shapes: [any TableShape]) {
+        self.shapes = shapes
         self.stream = stream
         self.name = name
         records = DelimitedRecords(separator: form.separator)
@@ -148,19 +173,32 @@ package struct TableRecords {
             found.removeFirst(skippedLines)
             skippedLines = 0
         }
-        guard let calendar else { return found }
-        return found.map { $0.map(calendar.spelledOut) }
+        for index in shapes.indices { found = shapes[index].rewrite(all: found) }
+        return found
     }
 }
 
 extension TableFile {
+    private static let reasonHeader = Phrase("reason", context: "column")
+    /// The names that the added column has in any language, by their ``Swift/String/nameKey``.
+    static let reasonKeys: Set<String> = Set(Language.all.map { reasonHeader.text(in: $0).nameKey })
+
     /// Some lines of the file as CSV below its header, each with a reason in a column of its own:
     /// corrected, it can be sent as it is.
     ///
-    /// - Parameter header: its last line and its columns; else the first row with something in it.
+    /// - Parameters:
+    ///   - header: its last line and its columns; else the first row with something in it.
+    ///   - language: of a user, who gets the file's own separator back. Programs get commas.
     package func text(
-        of reasons: [Int: String], header: (line: Int, columns: Int)? = nil
+        of reasons: [Int: String], header: (line: Int, columns: Int)? = nil,
+        for language: Language? = nil
     ) throws(IntakeError) -> String {
+        var separator = UInt8(ascii: ",")
+        if language?.decimalMark == "," { separator = UInt8(ascii: ";") }
+        if language != nil, TableForm.separators.contains(form.separator) {
+            separator = form.separator
+        }
+        let title = TableFile.reasonHeader.text(in: language ?? .plain)
         var text = "\u{FEFF}"
         var header = header
         var records = try records()
@@ -173,8 +211,8 @@ extension TableFile {
                 var fields = record.fields
                 while fields.count < known.columns { fields.append("") }
                 let isLast = record.line == known.line
-                fields.append(reasons[record.line] ?? (isLast ? "reason" : ""))
-                text += DelimitedText.line(fields.map(DelimitedText.guarded))
+                fields.append(reasons[record.line] ?? (isLast ? title : ""))
+                text += DelimitedText.line(fields.map(DelimitedText.guarded), separator: separator)
             }
         }
         return text

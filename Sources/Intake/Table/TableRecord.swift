@@ -7,8 +7,11 @@ package struct TableRecord: Hashable, Sendable {
     package let line: Int
     /// The fields, unquoted.
     package let fields: [String]
+    /// From 0, if a ``TableShape`` made several records of one row.
+    let part: Int
 
-    package init(line: Int, fields: [String]) {
+    package init(line: Int, fields: [String], part: Int = 0) {
+        self.part = part
         self.line = line
         self.fields = fields
     }

@@ -33,6 +33,20 @@ struct Workbook {
     ///
     /// - Parameter wanted: the sheet's name; else the first visible sheet with a table in it.
     func text(ofSheet wanted: String?) throws(IntakeError) -> (sheet: String, bytes: [UInt8]) {
+        var first: (sheet: String, bytes: [UInt8])?
+        try forEachTable(named: wanted, rowLimit: .max) { sheet, bytes in
+            first = (sheet, bytes)
+            return false
+        }
+        if let first { return first }
+        throw .unsuitable(
+            path: file.name, reason: Phrase("This file has no visible sheet with a table in it."))
+    }
+
+    /// Calls `body` with the first rows of each visible sheet, until it returns false.
+    func forEachTable(
+        named wanted: String?, rowLimit: Int, _ body: (String, [UInt8]) -> Bool
+    ) throws(IntakeError) {
         var sheets: [Sheet] = []
         var isFrom1904 = false
         try read("xl/workbook.xml") { name, attributes in
@@ -56,7 +70,8 @@ struct Workbook {
         }
         if let wanted {
             let names = sheets.map { "“\($0.name)”" }.joined(separator: ", ")
-            sheets = sheets.filter { $0.name.nameKey == wanted.nameKey }
+            let exact = sheets.filter { $0.name == wanted }
+            sheets = exact.isEmpty ? sheets.filter { $0.name.nameKey == wanted.nameKey } : exact
             guard !sheets.isEmpty else {
                 throw .unsuitable(
                     path: file.name,
@@ -67,14 +82,15 @@ struct Workbook {
         }
         let styles = try WorkbookStyles(self, isFrom1904: isFrom1904)
         let strings = try sharedStrings()
+        var seen: Set<String> = []
         for sheet in sheets where wanted != nil || !sheet.isHidden {
             guard let target = targets[sheet.relation] else { continue }
             let path = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/\(target)"
-            let text = try rows(of: path, strings: strings, styles: styles)
-            if text.isTable { return (sheet.name, text.bytes) }
+            // Many sheets could name one large part.
+            guard seen.insert(path).inserted else { continue }
+            let text = try rows(of: path, limit: rowLimit, strings: strings, styles: styles)
+            if text.isTable, !body(sheet.name, text.bytes) { return }
         }
-        throw .unsuitable(
-            path: file.name, reason: Phrase("This file has no visible sheet with a table in it."))
     }
 
     /// Calls `begin` for each element of a part; one that is missing has none.
@@ -131,7 +147,7 @@ struct Workbook {
     }
 
     private func rows(
-        of part: String, strings: [String], styles: WorkbookStyles
+        of part: String, limit: Int, strings: [String], styles: WorkbookStyles
     ) throws(IntakeError) -> WorkbookText {
         var text = WorkbookText()
         var cell = WorkbookCell()
@@ -171,6 +187,7 @@ struct Workbook {
                 checkRow(adding: 0)
             case "row" where problem == nil:
                 text.endRow()
+                if text.rowCount >= limit { reader.stop() }
                 guard text.bytes.count <= Workbook.textLimit else {
                     problem = Workbook.tooLarge
                     return reader.stop()
@@ -229,7 +246,7 @@ struct WorkbookText {
 
     private(set) var bytes: [UInt8] = []
     /// Rows with something in them.
-    private var rowCount = 0
+    private(set) var rowCount = 0
     /// Lines written.
     private var lines = 0
     private var fields: [String] = []

@@ -1,6 +1,6 @@
 import CExpat
 
-/// Reads a part of a workbook element by element, without holding it in memory.
+/// Reads a document element by element, without holding it in memory.
 ///
 /// By Expat, which has no network, opens no file, and refuses entities that grow without end.
 final class XMLReader {
@@ -12,6 +12,10 @@ final class XMLReader {
     var text: (String) -> Void = { _ in }
 
     private var isStopped = false
+    private var parser: XML_Parser?
+
+    /// The line of the current element.
+    var line: Int { parser.map { Int(XML_GetCurrentLineNumber($0)) } ?? 0 }
 
     /// No more elements are wanted; the reading ends as if the document did.
     func stop() { isStopped = true }
@@ -19,7 +23,11 @@ final class XMLReader {
     /// - Returns: false where the bytes are no XML.
     func read(_ stream: some ByteStream) throws(IntakeError) -> Bool {
         guard let parser = XML_ParserCreate(nil) else { return false }
-        defer { XML_ParserFree(parser) }
+        self.parser = parser
+        defer {
+            self.parser = nil
+            XML_ParserFree(parser)
+        }
         XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
         XML_SetElementHandler(
             parser,

@@ -6,8 +6,13 @@ struct DateSurvey {
 
     var isOpen: Bool { open != nil && orders.isEmpty }
 
+    /// Nil unless the dates show one order and no other.
+    var shownOrder: DateOrder? { orders.count == 1 ? orders.first : nil }
+
     mutating func add(_ text: String) {
-        guard text.utf8.prefix(5).contains(where: { $0 == 0x2F || $0 == 0x2D }),
+        // A weekday may come first.
+        let date = text.utf8.drop { !DecimalText.isDigit($0) }
+        guard date.prefix(5).contains(where: { $0 == 0x2F || $0 == 0x2D }),
             let time = LooseTime(text, order: nil)
         else { return }
         if let order = time.shownOrder { orders.insert(order) }

@@ -27,7 +27,7 @@ struct LooseTime {
 
     /// Nil for what is no time.
     init?(_ text: String, order: DateOrder?) {
-        var text = text[...]
+        var text = Clock.withMinutes(Self.withColons(text))[...]
         // JavaScript adds the zone's name.
         if text.last == ")", let open = text.lastIndex(of: "(") { text = text[..<open] }
         let bytes = Array(text.utf8)
@@ -51,6 +51,15 @@ struct LooseTime {
         guard let found = LooseTime.date(dateBytes, order) else { return nil }
         (date, shownOrder) = found
         (self.seconds, self.offset) = (seconds, offset)
+    }
+
+    /// Denmark, Finland and Italy write a time after its date with points: `2026-06-01 10.30`.
+    private static func withColons(_ text: String) -> String {
+        guard text.utf8.count > 12, text.utf8.dropLast(2).last == UInt8(ascii: "."),
+            !text.contains(":"), let blank = text.lastIndex(of: " "),
+            text[..<blank].count(where: \.isNumber) >= 6
+        else { return text }
+        return String(text[..<blank]) + text[blank...].replacing(".", with: ":")
     }
 
     // MARK: Numbers alone
@@ -114,11 +123,12 @@ struct LooseTime {
         let words = parts.filter { $0.number == nil }
         let numbers = parts.compactMap(\.number)
         if let word = words.first {
-            guard words.count == 1,
-                let month = months.firstIndex(of: String(word.text.lowercased().prefix(3))),
-                word.text.allSatisfy(\.isLetter)
-            else { return nil }
-            return named(month + 1, numbers).map { ($0, nil) }
+            guard words.count == 1, word.text.allSatisfy(\.isLetter) else { return nil }
+            let english = months.firstIndex(of: String(word.text.lowercased().prefix(3)))
+            guard let month = english.map({ $0 + 1 }) ?? MonthName.number(of: word.text) else {
+                return nil
+            }
+            return named(month, numbers).map { ($0, nil) }
         }
         if numbers.count == 2 {
             guard let year = numbers.max(), year > 999, let month = numbers.min(),
@@ -178,6 +188,26 @@ struct Clock {
     private(set) var seconds: Int
     private(set) var offset: Int?
     private(set) var year: Int?
+
+    /// Also reads hours in words.
+    init?(_ text: String) { self.init(Array(Clock.withMinutes(text).utf8)[...]) }
+
+    /// Writes the hour at the end of a text with a colon: `1 a.m.`, `14h`, `14h30`, `14 Uhr`.
+    static func withMinutes(_ text: String) -> String {
+        guard text.utf8.suffix(3).contains(where: { [0x6D, 0x68].contains($0 | 0x20) }),
+            let digit = text.lastIndex(where: \.isNumber)
+        else { return text }
+        let number: Substring = text[...digit]
+        let word: String = String(text[digit...].dropFirst()).nameKey
+        let minutes: String = number.contains(":") ? "" : ":00"
+        switch word {
+        case "am", "pm": return "\(number)\(minutes) \(word)"
+        case "h", "uhr": return "\(number)\(minutes)"
+        case "" where number.dropLast(2).last == "h":
+            return "\(number.dropLast(3)):\(number.suffix(2))"
+        default: return text
+        }
+    }
 
     /// `9:30`, `09:30:15.5`, `9:30 PM`, `24:00`, with `Z`, `+05:30`, `GMT+0200`, `UTC`, or a year.
     init?(_ bytes: ArraySlice<UInt8>) {

@@ -50,8 +50,20 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
 
     /// Nil for what is no unit of energy.
     package init?(_ name: some StringProtocol) {
-        self.init(rawValue: name.lowercased().filter { $0.isLetter })
+        let letters: String = name.lowercased().filter { $0.isLetter }
+        self.init(rawValue: letters.utf8.count > 3 ? Self.spelled[letters, default: ""] : letters)
     }
+
+    /// The symbols of `kilowatt-hours`, `Wattstunden` and the like.
+    private static let spelled: [String: String] = {
+        var symbols: [String: String] = [:]
+        for prefix in ["", "kilo", "mega", "giga"] {
+            for hour in ["hour", "hours", "stunde", "stunden", "heure", "heures", "uur", "ora"] {
+                symbols[prefix + "watt" + hour] = prefix.prefix(1) + "wh"
+            }
+        }
+        return symbols
+    }()
 
     /// As people write it.
     package var symbol: String {

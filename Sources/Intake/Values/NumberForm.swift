@@ -39,6 +39,8 @@ struct NumberForm {
             var digits = rest[(place + 1)...]
             let isNegative = digits.first == UInt8(ascii: "-")
             if isNegative || digits.first == UInt8(ascii: "+") { digits.removeFirst() }
+            // Windows programs pad an exponent to three digits.
+            if digits.count == 3, digits.first == UInt8(ascii: "0") { digits.removeFirst() }
             guard (1...2).contains(digits.count), digits.allSatisfy(DecimalText.isDigit) else {
                 return nil
             }
@@ -114,7 +116,7 @@ extension String {
         switch utf8.count {
         case 0: true
         case 1: self == "-" || self == "?"
-        case 2...12:
+        case 2...14:
             utf8.first.map(DecimalText.isDigit) == false && String.noValues.contains(lowercased())
         default: false
         }
@@ -122,6 +124,6 @@ extension String {
 
     private static let noValues: Set<String> = [
         "--", "---", "—", "–", "nan", "null", "nil", "none", "n/a", "na", "#n/a", "#value!",
-        "#div/0!", "#ref!", "unavailable", "unknown", "no data",
+        "#div/0!", "#ref!", "unavailable", "unknown", "no data", "not available", "not applicable",
     ]
 }

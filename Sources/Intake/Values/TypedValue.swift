@@ -32,9 +32,12 @@ package enum TypedValue {
     /// Spreadsheets write truth values in capitals and in their user's language. Blank is false.
     package static func flag(_ text: String) throws(Problem) -> Bool {
         switch text.trimmed.lowercased() {
-        case "true", "yes", "y", "1", "wahr", "vrai", "verdadero", "verdadeiro", "vero", "waar":
+        case "true", "yes", "y", "1", "wahr", "vrai", "verdadero", "verdadeiro", "vero", "waar",
+            "oui", "ja", "si", "sí", "sim":
             true
-        case "false", "no", "n", "0", "", "falsch", "faux", "falso", "onwaar": false
+        case "false", "no", "n", "0", "", "falsch", "faux", "falso", "onwaar", "non", "nein", "nee",
+            "não":
+            false
         default: throw .notTrueOrFalse
         }
     }

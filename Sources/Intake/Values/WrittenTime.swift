@@ -33,6 +33,11 @@ struct WrittenTime {
         seconds == 0 ? self : WrittenTime(wallSeconds: wallSeconds + seconds, offset: offset)
     }
 
+    /// The time that the clock shows this many seconds after the same day's midnight.
+    func at(clock seconds: Int) -> WrittenTime {
+        WrittenTime(wallSeconds: dayNumber * Step.day.seconds + seconds, offset: offset)
+    }
+
     /// The start of the next day, or of the next month if the text names a month.
     var wallSecondsAfter: Int { (precision == .month ? Step.months(1) : .day).shift(wallSeconds) }
 

@@ -13,6 +13,7 @@ package struct ReadingFields {
     /// Replace the usual labels and hints.
     package var labels: [ReadChoice: Phrase]
     package var hints: [ReadChoice: HTML]
+    package var units: [String] = EnergyUnit.allCases.map(\.symbol)
 
     package init(
         choices: ReadChoices, deviceNames: [String] = [], columnNames: [String] = [],
@@ -31,9 +32,10 @@ package struct ReadingFields {
         if candidates.isEmpty, answer.choice == .column { candidates = columnNames }
         guard !candidates.isEmpty else { return field(answer.choice) }
         let chosen = choices[answer.choice]
+        let type: String = answer.choice == .sheet ? "radio" : "checkbox"
         let boxes = (chosen.filter { !candidates.contains($0) } + candidates).map { value -> HTML in
             """
-            <label class="choice"><input type="checkbox" name="\(answer.choice.rawValue)" \
+            <label class="choice"><input type="\(type)" name="\(answer.choice.rawValue)" \
             value="\(value)"\(chosen.contains(value) ? " checked" : "")> \(user: value)</label>
 
             """
@@ -65,7 +67,8 @@ package struct ReadingFields {
                 ("point", Phrase("Point: {example}", ["example": "1.5"])),
                 ("comma", Phrase("Comma: {example}", ["example": "1,5"])),
             ])
-        case .unit: offer(EnergyUnit.allCases.map { ($0.symbol, Phrase(verbatim: $0.symbol)) })
+        case .unit: offer(units.map { ($0, Phrase(verbatim: $0)) })
+        case .sheet: field.hint = tr("Only if several sheets have dated values.")
         case .kind:
             offer([
                 ("aggregate", Phrase("A counter that only rises")),

@@ -72,6 +72,8 @@ extension DeviceFindings {
         unusedColumns = table.file.unusedColumns
         assumedColumns = table.file.unstatedColumns
         try export?.write(
-            table.text(of: Dictionary(refused.map { ($0.line, $0.reasonCell) }) { $1 }))
+            table.text(
+                of: Dictionary(refused.map { ($0.line, $0.reasonCell(in: table.language)) }) { $1 })
+        )
     }
 }

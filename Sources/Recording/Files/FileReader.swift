@@ -52,8 +52,12 @@ package final class FileReader: Sendable {
     }
 
     /// Nil if the file is not a table.
-    package func outline(at path: String, for account: AccountID) async throws -> ColumnOutline? {
-        let outcome = try await inTurn(of: account) { try await attempt(.outline(path: path)) }
+    package func outline(at path: String, sheet: String? = nil, for account: AccountID) async throws
+        -> ColumnOutline?
+    {
+        let outcome = try await inTurn(of: account) {
+            try await attempt(.outline(path: path, sheet: sheet))
+        }
         guard case .outline(let found)? = try? outcome.get().findings else { return nil }
         return found
     }

@@ -9,7 +9,7 @@ package struct FileTask: ChildTask {
         case readings(UploadedFile, ReviewExport?)
         case devices(UploadedFile, ReviewExport?)
         /// Reads only the first rows.
-        case outline(path: String)
+        case outline(path: String, sheet: String?)
         /// Checks that a file has readings, without a dry run.
         case validate(UploadedFile)
         case comparison(path: String, evidence: UInt64, choices: ReadChoices)
@@ -43,7 +43,7 @@ package struct FileTask: ChildTask {
         case .readings(let file, _), .devices(let file, _), .validate(let file),
             .waiting(let file, _):
             file.path
-        case .outline(let path), .comparison(let path, _, _),
+        case .outline(let path, _), .comparison(let path, _, _),
             .convertJSON(let path), .convertLinks(let path):
             path
         }
@@ -59,7 +59,9 @@ package struct FileTask: ChildTask {
             return .readings(try await ReadingsFindings(file, export: export, client))
         case .devices(let file, let export):
             return .devices(try await DeviceFindings(file, export: export, client))
-        case .outline(let path): return .outline(try ColumnOutline(TableFile(path: path)))
+        case .outline(let path, let sheet):
+            let table = try TableFile(path: path, sheet: sheet).forReadings(ReadOptions())
+            return .outline(try ColumnOutline(table))
         case .validate(let file):
             _ = try await file.readings(client)
             return .done

@@ -40,6 +40,7 @@ extension ReadChoice {
         case .unit: Phrase("Unit")
         case .dates: Phrase("Dates")
         case .decimal: Phrase("Decimal mark")
+        case .sheet: Phrase("Sheet of the workbook")
         case .column: Phrase("Column of solar generation")
         case .only: Phrase("Rows to read")
         }

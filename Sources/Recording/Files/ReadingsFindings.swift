@@ -79,7 +79,9 @@ extension ReadingsFindings {
         ) { row in
             refusals.add(row)
             if Self.ceilings.contains(row.code) { excessive[row.device, default: 0] += 1 }
-            if export?.list == .refused { reasons[row.line] = row.reasonCell }
+            if export?.list == .refused {
+                reasons[row.line] = row.reasonCell(in: upload.choices.language)
+            }
         }
         describe(file)
         counts = forecast.counts
@@ -89,7 +91,7 @@ extension ReadingsFindings {
         let all = try await findDevices(forecast, excessive: excessive)
         try await findOwners(of: all, forecast, client)
         switch export?.list {
-        case .refused: try export?.write(file.text(of: reasons))
+        case .refused: try export?.write(file.text(of: reasons, for: upload.choices.language))
         case .devices: try export?.write(all)
         case .changes: try export?.write(changes)
         case nil: break

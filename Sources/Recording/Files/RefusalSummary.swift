@@ -45,6 +45,8 @@ extension RefusedRow {
             }
     }
 
-    /// The cell that explains the row in the file of refused rows, which stays English.
-    var reasonCell: String { (column.map { "\($0): " } ?? "") + problem.formPhrase.description }
+    /// The cell that explains the row in the file of refused rows.
+    func reasonCell(in language: Language?) -> String {
+        (column.map { "\($0): " } ?? "") + problem.formPhrase.text(in: language ?? .plain)
+    }
 }

@@ -2,6 +2,7 @@ package import Client
 import Foundation
 import Intake
 import Ledger
+import Localization
 package import Primitives
 
 /// A file with everything that decides how it is read. Its review and its import share this.
@@ -41,12 +42,14 @@ package struct UploadedFile: Codable, Sendable {
 struct OwnedDeviceRows {
     private let table: TableFile
     private let account: AccountID
+    let language: Language?
     private var clients: ClientDirectory?
     private(set) var file: RowFile<DeviceLayout>
 
     init(_ upload: UploadedFile, batchSize: Int, _ client: NodeClient) async throws {
         table = try TableFile(path: upload.path)
         account = upload.account
+        language = upload.choices.language
         clients = try await upload.clients(delegating: .devices, client)
         file = try RowFile.devices(table, batchSize: batchSize, readsClients: clients != nil)
     }
@@ -78,6 +81,6 @@ struct OwnedDeviceRows {
 
     /// The rows of these lines as CSV, each with its reason.
     func text(of reasons: [Int: String]) throws -> String {
-        try table.text(of: reasons, header: file.header)
+        try table.text(of: reasons, header: file.header, for: language)
     }
 }

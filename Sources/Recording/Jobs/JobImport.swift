@@ -69,6 +69,7 @@ private struct JobRecorder {
             context.signer($0).carryPath
         }
         var refused = JobRefusals()
+        refused.language = job.choices.language
         var batches = FileImport(file, importer)
         _ = try await batches.run { step in
             for case .refused(let row, _) in step.events { refused.add(row) }
@@ -85,7 +86,9 @@ private struct JobRecorder {
             try await context.store.report(job.id, done: done, Job.Counts(step.totals))
         }
         guard !refused.reasons.isEmpty else { return }
-        try files.save(refused.summary, rows: file.text(of: refused.reasons), ofJob: job.id)
+        try files.save(
+            refused.summary, rows: file.text(of: refused.reasons, for: refused.language),
+            ofJob: job.id)
     }
 
     func devices(_ job: Job, _ signer: Signer) async throws {
@@ -93,6 +96,7 @@ private struct JobRecorder {
             upload(of: job), batchSize: DeviceImport.batchSize, signer.client)
         var counts = Job.Counts()
         var refused = JobRefusals()
+        refused.language = job.choices.language
         var outcomes: [DeviceOutcome] = []
         var importers: [AccountID: DeviceImport] = [:]
         while let batch = try await table.next(refuse: { refused.add($0) }) {
@@ -136,12 +140,13 @@ package struct JobRefusals {
     /// By line. Text takes far less memory than the rows of a file that is refused completely.
     package var reasons: [Int: String] = [:]
     var byOwner: [AccountID: Int] = [:]
+    var language: Language?
 
     package init() {}
 
     package mutating func add(_ row: RefusedRow) {
         summary.add(row)
-        reasons[row.line] = row.reasonCell
+        reasons[row.line] = row.reasonCell(in: language)
     }
 }
 

@@ -247,6 +247,8 @@ extension ReadChoices {
         var choices = self
         choices.device = nil
         choices.interval = nil
+        choices.sheet = nil
+        choices.languageCode = nil
         choices.servesClients = nil
         return choices
     }

@@ -34,7 +34,8 @@ package struct ClaimTask: ChildTask {
         steps.standardFactors = try factors.map { try FactorTable(TableFile(path: $0)) }
         try takeUploads()
         guard record.step != .plan else {
-            let options: ReadOptions = try record.choices.options()
+            var options: ReadOptions = try record.choices.options()
+            options.year = record.request.year
             let consumption: ConsumptionFile = try ConsumptionFile(
                 TableFile(path: folder.prefix + "consumption-0"), options,
                 country: record.country.flatMap { CountryCode($0) })

@@ -39,9 +39,10 @@ struct ClaimForms {
 
     /// Says how the uploaded file is read, starting with the questions that it raised.
     func reading(_ answers: [ReadAnswer]) -> HTML {
-        let fields: ReadingFields = ReadingFields(
+        var fields: ReadingFields = ReadingFields(
             choices: claim.record.choices, labels: [.column: Phrase("Column of consumption")],
             hints: [.timeZone: .code("Africa/Nairobi"), .only: .code("Flow=Import")])
+        fields.units += ConvertedUnit.allCases.map(\.rawValue)
         let asked: [ReadAnswer] = ReadChoice.allCases.compactMap { choice in
             answers.first { $0.choice == choice }
         }
@@ -99,7 +100,7 @@ struct ClaimForms {
 }
 
 extension HTML.FormField {
-    private static let tables: String = ".csv,.txt,.tsv,.xlsx,.zip,.gz"
+    private static let tables: String = ".csv,.txt,.tsv,.xlsx,.xml,.zip,.gz"
 
     static func consumption(isRequired: Bool) -> Self {
         Self(

@@ -32,6 +32,14 @@ package struct ClaimRequest: Codable, Sendable {
         (self.beneficiary, self.period, self.policy) = (beneficiary, start..<end, policy)
     }
 
+    /// The calendar year that contains the whole period; nil if none does.
+    package var year: Int? {
+        let years: [Int] = [period.lowerBound, period.upperBound - 1].map {
+            CivilDay(Timestamp(UInt64(clamping: $0))).year
+        }
+        return years[0] == years[1] ? years[0] : nil
+    }
+
     func isSubject(of claim: EnergyClaim) -> Bool {
         claim.beneficiary.isIdentical(to: beneficiary) && claim.start..<claim.end == period
     }

@@ -33,13 +33,13 @@ class SavedFileTests(RunningNetwork):
         )
         self.assertEqual(self.json("reads", "preview", path, "--account", "A4")["wattHours"], 1234)
 
-    def test_the_first_visible_sheet_is_read_and_named(self):
+    def workbook(self, first):
         relation = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
-        path = self.archive(
+        return self.archive(
             "book.xlsx",
             {
                 "xl/workbook.xml": f'<workbook xmlns:r="{relation}"><sheets>'
-                '<sheet name="Plan" state="veryHidden" r:id="a"/>'
+                f'<sheet {first} r:id="a"/>'
                 '<sheet name="Actual" r:id="b"/></sheets></workbook>',
                 "xl/_rels/workbook.xml.rels": "<Relationships>"
                 + "".join(
@@ -50,6 +50,14 @@ class SavedFileTests(RunningNetwork):
                 "xl/b.xml": sheet(4000),
             },
         )
+
+    def test_a_choice_among_sheets_is_asked_for_and_kept(self):
+        preview = ("reads", "preview", self.workbook('name="Prévision"'), "--account", "A4")
+        self.drec(*preview, code=REFUSED, says="Use --sheet Actual.")
+        self.drec(*preview, "--sheet", "Actual", "--kind", "history", says=("4 kWh", "--sheet Actual --kind history"))
+
+    def test_the_first_visible_sheet_is_read_and_named(self):
+        path = self.workbook('name="Plan" state="veryHidden"')
         preview = self.json("reads", "preview", path, "--account", "A4")
         self.assertEqual((preview["sheet"], preview["wattHours"]), ("Actual", 4000))
 

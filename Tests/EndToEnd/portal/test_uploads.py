@@ -82,6 +82,16 @@ class UploadTests(UploadCase):
         self.assertIn("1 recorded, 2 already known, 3 refused", self.confirm(ann, page))
         self.assertEqual(self.active(account), 31)
 
+    def test_refused_rows_come_back_in_the_users_language_and_separator(self):
+        _, zoe = self.developer_with_roof("zoe")
+        french = {"Accept-Language": "fr"}
+        job = zoe.upload((OWN + day("roof", 1, 5_000) + day("roof", 2, -1)).replace(",", ";"))[1]
+        expected = ["\ufeffdevice;start;end;wh;motif", "roof;2024-03-02;2024-03-03;-1;wh: énergie négative"]
+        self.assertEqual(zoe.ask("GET", job + "/refused.csv", headers=french)[2].splitlines(), expected)
+        zoe.ask("POST", job, {}, headers=french)
+        self.finished(zoe, job)
+        self.assertEqual(zoe.ask("GET", job + "/refused.csv", headers=french)[2].splitlines(), expected)
+
     def test_a_counter_continues_from_the_ledger(self):
         account, ben = self.developer_with_roof("ben")
         header = "deviceExternalId,type,unit,value,startDate,endDate\n"

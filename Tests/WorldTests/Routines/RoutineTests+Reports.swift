@@ -67,7 +67,11 @@ extension RoutineTests {
 
             let first = try await member.confirm(planned, by: token)
             #expect(first["unbound"] as? Int == 0 && first["currentAt"] is Int)
-            let table = "site,country,month,consumption_kwh\nAnnex,Kenya,2027-11,20\n"
+            let table = """
+                site,country,fuel,unit,Oct-27,Nov-27
+                Annex,Kenya,Electricity,MJ,,72
+                Annex,Kenya,Gas,MJ,,500
+                """
             _ = try await member.step(
                 "claim-plan", ["claim": id, "consumption": table], of: .owner, by: token)
             #expect(try await user.text(page).contains("Add to the report, or replace it?"))

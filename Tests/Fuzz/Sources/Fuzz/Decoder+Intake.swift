@@ -41,7 +41,8 @@ extension Decoder {
         FileManager.default.createFile(atPath: path, contents: Data(bytes))
         defer { unlink(path) }
         guard let table = try? TableFile(path: path),
-            let file = try? ReadFile(table, options), var rows = try? ReadRows(file, batchSize: 500)
+            let file = try? ReadFile(table, bytes.count.isMultiple(of: 2) ? options : plain),
+            var rows = try? ReadRows(file, batchSize: 500)
         else { return }
         while let batch = try? rows.nextBatch() {
             for case .success(let read) in batch {
@@ -95,7 +96,8 @@ extension Decoder {
     static let consumption = Decoder(name: "consumption") { bytes in
         guard let table = try? TableFile(bytes: bytes),
             let file = try? ConsumptionFile(
-                table, ReadOptions(timeZone: .utc), country: CountryCode("KEN"))
+                table, ReadOptions(timeZone: ReadOptions.timeZone(named: "Europe/Berlin")),
+                country: CountryCode("KEN"))
         else { return }
         for site in file.sites {
             precondition((1...200).contains(site.name.utf8.count) && !site.rows.isEmpty)
@@ -108,6 +110,15 @@ extension Decoder {
             "site,country,start,end,wh,other_wh,residual\nA,KEN,2026-01-01,2026-01-31,2.5,1,80\n",
             "Year;Month;Lamu (kWh);Voi (kWh)\n2026;1;1,5;2\n2026;Feb;3;\n",
             "date,counter kWh\n2026-01-01,0\n2026-01-02,9\n",
+            "site,fuel,unit,Jan-26,Feb-26\nA,Electricity,GJ,1,2\nA,Gas,m3,3,4\n",
+            "Unit,kW\n\nDate,Hour,Value\n2026-10-25,1,3\n2026-10-25,2,4\n2026-10-25,25,1\n",
+            "200,N,E1,1,E1,N1,7,kWh,60,\n300,20260329" + String(repeating: ",1", count: 24),
+            """
+            <feed xmlns="http://naesb.org/espi"><entry><ReadingType><uom>72</uom></ReadingType>\
+            </entry><entry><IntervalBlock><IntervalReading><duration>900</duration>\
+            <start>1770000000</start><value>5</value></IntervalReading></IntervalBlock></entry>\
+            </feed>
+            """,
         ]).map { Array($0.utf8) }
     }
 
@@ -152,6 +163,8 @@ extension Decoder {
         ["12", "1 234 567", "1,234,567.0", "1.234,00", "1e3", "-0", "WAHR"].map { Array($0.utf8) }
     }
 
+    /// For files that state another unit than that of `options`.
+    private static let plain = ReadOptions(deviceExternalID: ExternalID("d"))
     private static let options: ReadOptions = {
         var options = ReadOptions(deviceExternalID: ExternalID("d"))
         options.unit = .kilowattHour

@@ -1,18 +1,12 @@
 import Primitives
 
 /// Columns called year, month and day, whose cells are dates only because of those names.
-struct CalendarColumns: Sendable {
+struct CalendarColumns: TableShape {
     static let years: Set = [
         "year", "reportingyear", "calendaryear", "jahr", "annee", "ano", "anno", "jaar",
     ]
     static let months: Set = ["month", "monat", "mois", "mes", "mese", "maand"]
     private static let days: Set = ["day", "tag", "jour", "dia", "giorno", "dag"]
-    /// The starts of French, Spanish, Portuguese and German months that differ from the English.
-    private static let foreignMonths = [
-        "ene": "Jan", "fev": "Feb", "mar": "Mar", "mrz": "Mar", "avr": "Apr", "abr": "Apr",
-        "mai": "May", "juin": "Jun", "juil": "Jul", "aou": "Aug", "ago": "Aug", "set": "Sep",
-        "okt": "Oct", "out": "Oct", "dec": "Dec", "dic": "Dec", "dez": "Dec",
-    ]
 
     private let headerLine: Int
     private let year: Int?
@@ -41,15 +35,17 @@ struct CalendarColumns: Sendable {
         return nil
     }
 
+    func rewrite(_ record: TableRecord) -> [TableRecord] { [spelledOut(record)] }
+
     /// The record with its date or period written out in one of these columns.
-    func spelledOut(_ record: TableRecord) -> TableRecord {
+    private func spelledOut(_ record: TableRecord) -> TableRecord {
         var fields = record.fields
         let places = [month, year, day].compactMap(\.self)
         guard record.line > headerLine, places.allSatisfy(fields.indices.contains) else {
             return record
         }
         let cells = [year, month, day].map { $0.map { fields[$0].trimmed.withPlainDigits } ?? "" }
-        let named = Self.inEnglish(cells[1])
+        let named = Self.plain(cells[1])
         guard let text = Self.date(year: cells[0], month: named, day: cells[2]) else {
             return record
         }
@@ -57,11 +53,9 @@ struct CalendarColumns: Sendable {
         return TableRecord(line: record.line, fields: fields)
     }
 
-    private static func inEnglish(_ month: String) -> String {
+    private static func plain(_ month: String) -> String {
         guard month.first?.isLetter == true else { return month }
-        let plain = month.withoutAccents.replacing(" de ", with: " ").replacing(".", with: "")
-        let name = foreignMonths.first { plain.hasPrefix($0.key) }?.value
-        return name.map { $0 + plain.drop(while: \.isLetter) } ?? plain
+        return month.withoutAccents.replacing(" de ", with: " ").replacing(".", with: "")
     }
 
     private static func date(year: String, month: String, day: String) -> String? {

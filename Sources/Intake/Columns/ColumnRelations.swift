@@ -1,0 +1,98 @@
+/// Finds the columns of energy that only repeat another one: its copy, or its running sum.
+///
+/// Every row is compared, because columns that agree for a night may differ later.
+struct ColumnRelations {
+    struct Pair: Hashable {
+        let derived: Int
+        let source: Int
+    }
+
+    private struct Cell {
+        let energy: Int128
+        /// The value of the last written digit.
+        let rounding: Int128
+    }
+
+    /// The work grows with the square of the columns.
+    private static let columnLimit: Int = 12
+
+    private(set) var copies: Set<Pair> = []
+    var runningSums: Set<Pair> = []
+    /// The columns with nothing but zeros and blanks.
+    private(set) var empty: Set<Int> = []
+    /// How often a rise agreed that is clearly above the rounding. Once can be chance.
+    private var agreements: [Pair: Int] = [:]
+
+    init(_ places: [Int], _ head: TableHead, device: Int?) throws(IntakeError) {
+        guard (2...Self.columnLimit).contains(places.count), let table = head.table else { return }
+        for derived in places {
+            for source in places where source != derived {
+                copies.insert(Pair(derived: derived, source: source))
+            }
+        }
+        runningSums = copies
+        empty = Set(places)
+        let mark: DecimalMark = Self.mark(of: places, head)
+        var previous: [String: [Int: Cell]] = [:]
+        try table.forEachRecord(below: head.firstLine - 1) { record in
+            guard !RowReader.totals.contains(record.text(0).lowercased()) else { return true }
+            var cells: [Int: Cell] = [:]
+            for place in places {
+                cells[place] = Self.cell(record.text(place), head.columns[place], mark)
+            }
+            compare(cells, with: previous.updateValue(cells, forKey: record.text(device)))
+            return !copies.isEmpty || !runningSums.isEmpty || !empty.isEmpty
+        }
+        runningSums = runningSums.filter { agreements[$0, default: 0] > 1 }.subtracting(copies)
+    }
+
+    /// The running sums, and those of the given columns that copy an earlier one of them.
+    func repeated(preferring wholes: [Int]) -> Set<Int> {
+        var repeated: Set<Int> = Set(runningSums.map(\.derived))
+        for (index, derived) in wholes.enumerated()
+        where wholes[..<index].contains(where: {
+            copies.contains(Pair(derived: derived, source: $0))
+        }) {
+            repeated.insert(derived)
+        }
+        return repeated
+    }
+
+    private static func mark(of places: [Int], _ head: TableHead) -> DecimalMark {
+        let texts: [String] = places.flatMap { head.columns[$0].texts }
+        return texts.contains { NumberForm(Array($0.utf8))?.mark == .comma } ? .comma : .point
+    }
+
+    private static func cell(
+        _ text: String, _ column: TableHead.Column, _ mark: DecimalMark
+    ) -> Cell? {
+        let unit: EnergyUnit = column.energyUnit ?? .kilowattHour
+        let number: String = String(RowReader.withoutUnit(text).0.trimmingPrefix("-"))
+        guard let value = try? unit.measurement(number, .known(mark)) else { return nil }
+        let rounding: Int128 = (0..<max(0, value.lastDigit)).reduce(1) { power, _ in power * 10 }
+        return Cell(energy: Int128(value.energy.rawValue), rounding: rounding)
+    }
+
+    private mutating func compare(_ cells: [Int: Cell], with earlier: [Int: Cell]?) {
+        empty = empty.filter { [nil, 0].contains(cells[$0]?.energy) }
+        copies = copies.filter { cells[$0.derived]?.energy == cells[$0.source]?.energy }
+        guard let earlier else { return }
+        for pair in runningSums {
+            guard let sum = cells[pair.derived], let before = earlier[pair.derived] else {
+                continue
+            }
+            // A counter is read before or after its row, and rows may come newest first.
+            let rise: Int128 = abs(sum.energy - before.energy)
+            let rounding: Int128 = min(sum.rounding, before.rounding)
+            let values: [Cell] = [cells[pair.source], earlier[pair.source]].compactMap(\.self)
+            let hasRestarted: Bool =
+                sum.energy == cells[pair.source]?.energy
+                || before.energy == earlier[pair.source]?.energy
+            if values.contains(where: { abs($0.energy - rise) <= max(rounding, $0.rounding) }) {
+                if rise > 4 * rounding { agreements[pair, default: 0] += 1 }
+            } else if !hasRestarted {
+                runningSums.remove(pair)
+            }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+/// A column that numbers the hours of each day, or their halves or quarters.
+struct HourNumbers: Sendable {
+    private static let hours: Set<String> = [
+        "hour", "hr", "he", "hora", "heure", "stunde", "uur", "ora", "godzina", "timme", "tunti",
+    ]
+    private static let halfHours: Set<String> = ["hh", "sp", "settlement", "half"]
+    /// The words that the header of such a column may consist of.
+    static let words: Set<String> = hours.union(halfHours).union([
+        "period", "periodo", "interval", "slot", "time", "ending", "end", "beginning", "starting",
+        "start", "of", "number", "no",
+    ])
+
+    /// Whether the numbers start at 1, and so name the end of their period.
+    let isEnd: Bool
+    private let step: Int
+    /// The highest number, by the text of the date.
+    private var highest: [String: Int] = [:]
+
+    static func isColumn(_ place: Int, in head: TableHead) -> Bool {
+        let name: ColumnName = head.columns[place].name
+        guard name.words.isSubset(of: words.union(["day"])),
+            name.has(hours.union(halfHours).union(["period", "periodo", "interval", "time"]))
+        else { return false }
+        let numbers: [Int] = head.rows.compactMap { Int($0.text(place)) }
+        guard head.columns[place].isMostly(numbers.count, of: head.rowCount),
+            numbers.allSatisfy({ (0...100).contains($0) })
+        else { return false }
+        // A few numbered periods are those of a tariff.
+        return name.has(hours.union(halfHours)) || Set(numbers).count >= 23
+    }
+
+    init(_ place: Int, dates: Int, in file: ReadFile) throws(IntakeError) {
+        var lowest: Int = .max
+        var highest: [String: Int] = [:]
+        try file.forEachRecord { record in
+            guard let number = Int(record.text(place)), (0...100).contains(number),
+                highest.count < 100_000
+            else { return true }
+            let date: String = record.text(dates)
+            lowest = min(lowest, number)
+            highest[date] = max(highest[date, default: 0], number)
+            return true
+        }
+        self.highest = highest
+        let name: ColumnName = ColumnName([file.columns.names[place]])
+        let most: Int = highest.values.max() ?? 0
+        if name.has(Self.hours), !name.has(Self.halfHours) {
+            step = 3_600
+        } else {
+            step = most > 50 ? 900 : most > 25 || name.has(Self.halfHours) ? 1_800 : 3_600
+        }
+        isEnd = lowest > 0 && (lowest == 1 || most >= 24 || step < 3_600 || name.marksEnd)
+    }
+
+    /// - Parameter date: the text from which `day` was read.
+    func time(
+        _ text: String, on day: WrittenTime, date: String, in zone: Zone
+    ) throws(ValueProblem) -> WrittenTime {
+        let length: Int = zone.seconds(of: day)
+        guard let number = Int(text), (0...90_000 / step).contains(number) else {
+            throw WrittenTime.malformed(text)
+        }
+        // A day numbered up to 23 or 25 counts the hours that passed, not those on the clock.
+        let isElapsed: Bool = (highest[date, default: 0] + (isEnd ? 0 : 1)) * step == length
+        return isElapsed && day.offset == nil
+            ? zone.time(number * step, into: day) : day.at(clock: number * step)
+    }
+}

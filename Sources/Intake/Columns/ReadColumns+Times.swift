@@ -1,0 +1,90 @@
+/// Finds the columns that give each row its time or its period.
+extension ReadColumns {
+    mutating func findTimes(_ head: TableHead, _ options: ReadOptions) throws(IntakeError) {
+        let columns: [TableHead.Column] = head.columns
+        let free: [Int] = columns.indices.filter {
+            [nil, .start, .end, .clock].contains(options.roles[$0])
+        }
+        var times: [Int] = Self.times(in: head, among: free)
+        // A column with one time in all rows is when the file was made, or the span that it covers.
+        let changing: [Int] = times.filter { columns[$0].texts.count > 1 }
+        let hasStamps: Bool = changing.map { columns[$0] }.contains {
+            $0.hasTimeOfDay && !$0.name.has(ColumnName.start.union(ColumnName.end))
+                && !$0.name.has(["created", "updated", "received", "sync"])
+        }
+        if hasStamps {
+            times = changing
+        }
+        guard let first = changing.isEmpty ? times.first : changing.first else {
+            throw options.roles.isEmpty ? .unknownLayout(found: names) : .question(.timeMissing)
+        }
+        // In a row that stands for a day, a time of day is that of the peak or of the sunrise.
+        let clocks: [Int] = free.filter { place in
+            columns[place].isMostly(columns[place].clocks, of: head.rowCount)
+                && !columns[first].hasTimeOfDay
+                && (columns[first].repeats > 0 || !columns[place].name.has(ColumnName.event))
+        }
+        let begins: Int? = times.first { columns[$0].name.has(ColumnName.start) }
+        let ends: Int? = times.first { columns[$0].name.has(ColumnName.end) && $0 != begins }
+        let others: [Int] = times.filter { !columns[$0].name.has(ColumnName.end) }
+        if columns[first].isPeriod(rows: head.rowCount) {
+            start = Time(column: first, half: .start)
+            end = Time(column: first, half: .end)
+        } else if let ends, let begins = begins ?? others.first {
+            start = Time(column: begins, clock: clocks.count == 2 ? clocks[0] : nil)
+            end = Time(column: ends, clock: clocks.count == 2 ? clocks[1] : nil)
+        } else if let both = columns.indices.first(where: {
+            columns[$0].times == 0 && columns[$0].isPeriod(rows: head.rowCount)
+        }) {
+            start = Time(column: first, clock: both, half: .start)
+            end = Time(column: first, clock: both, half: .end)
+        } else if clocks.count >= 2 {
+            let ends: Int = clocks.first { columns[$0].name.has(ColumnName.end) } ?? clocks[1]
+            start = Time(column: first, clock: clocks.first { $0 != ends })
+            end = Time(column: first, clock: ends)
+        } else {
+            findSingleTime(Time(column: first, clock: clocks.first), head, free: free)
+        }
+        hasWindows = end != nil
+        utcTimes = Set(times.filter { columns[$0].name.words.contains("utc") })
+    }
+
+    /// The columns of times, without those that give way to a better one.
+    private static func times(in head: TableHead, among free: [Int]) -> [Int] {
+        let all: [Int] = free.filter {
+            head.columns[$0].isMostly(head.columns[$0].times, of: head.rowCount)
+        }
+        let timeWords: Set<String> = ColumnName.date.union(ColumnName.start).union(ColumnName.end)
+            .union(["epoch", "unix", "ts", "datetime", "unixtime"])
+        // A meter's number looks like a Unix time.
+        let likely: [Int] = all.filter { place in
+            let column: TableHead.Column = head.columns[place]
+            return !column.name.has(ColumnName.bookkeeping)
+                && (column.numbers < column.times || column.name.has(timeWords))
+        }
+        guard likely.isEmpty else { return likely }
+        let written: [Int] = all.filter { head.columns[$0].numbers < head.columns[$0].times }
+        guard written.isEmpty else { return written }
+        return all.filter { !head.columns[$0].name.has(ColumnName.supplyPoint) }
+    }
+
+    private mutating func findSingleTime(_ time: Time, _ head: TableHead, free: [Int]) {
+        var time: Time = time
+        let dates: Set<String> = Set(head.rows.map { $0.text(time.column) })
+        if time.clock == nil, !head.columns[time.column].hasTimeOfDay,
+            dates.count < head.rowCount || head.rows.last?.part != 0
+        {
+            time.clock = free.first { HourNumbers.isColumn($0, in: head) }
+            time.isNumbered = time.clock != nil
+        }
+        start = time
+        let used: [Int] = [time.column, time.clock].compactMap(\.self)
+        isNamedStart = used.contains { head.columns[$0].name.has(ColumnName.start) }
+        isNamedEnd =
+            !isNamedStart
+            && used.contains { place in
+                head.columns[place].name.marksEnd
+                    || head.rows.contains { " \($0.text(place))".contains(" 24:00") }
+            }
+    }
+}

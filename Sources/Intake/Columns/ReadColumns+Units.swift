@@ -1,0 +1,59 @@
+import Localization
+
+/// A unit that the file states always counts. The user's only fills in for a missing one.
+extension ReadColumns {
+    /// Whether the values are mean power in some rows or all.
+    var hasPower: Bool { conversions.contains(where: \.isPower) }
+
+    var conversions: [ConvertedUnit] {
+        let used: Set<ConvertedUnit> = Set(energies.compactMap(\.conversion))
+            .union(rowUnits.values.compactMap(\.conversion))
+        return ConvertedUnit.allCases.filter(used.contains)
+    }
+
+    /// Readings are never converted, so a column in another unit is refused by that unit's name.
+    mutating func refuseOtherUnits(_ head: TableHead) throws(IntakeError) {
+        for energy in energies where energy.unit == nil && energy.device == nil && unit == nil {
+            var stated: String? = head.columns[energy.column].name.otherUnit
+            if stated == nil, let place = head.unitColumn {
+                let texts: [String] = head.columns[place].texts.sorted()
+                // Rows of several quantities are judged one by one.
+                if texts.count > 1 { unit = place } else { stated = texts.first }
+            }
+            if let stated { throw .question(.otherUnit(stated, column: names[energy.column])) }
+        }
+    }
+
+    /// - Throws: a question if the user specified a unit, and the file states another throughout.
+    func checkUnit(_ options: ReadOptions, _ head: [TableRecord]) throws(IntakeError) {
+        guard let specified = options.unit?.symbol ?? options.convertedUnit?.rawValue else {
+            return
+        }
+        var stated: [String?] = energies.map { $0.conversion?.rawValue ?? $0.unit?.symbol }
+        if let unit {
+            let texts: Set<String> = Set(head.filter { $0.line > headerLine }.map { $0.text(unit) })
+            stated = texts.sorted().map { ColumnName([$0]) }.map {
+                $0.unit?.symbol ?? $0.convertedUnit?.rawValue
+            }
+        }
+        guard !stated.contains(nil), !stated.contains(specified), case let first?? = stated.first
+        else { return }
+        throw .question(.unitDiffers(stated: first, specified: specified))
+    }
+}
+
+extension TableHead {
+    /// The column that is called unit and names one, preferably of energy.
+    var unitColumn: Int? {
+        let tests: [(ColumnName) -> Bool] = [
+            { $0.unit != nil }, { $0.convertedUnit?.isPower == false }, { $0.otherUnit != nil },
+        ]
+        return tests.lazy.compactMap { test in
+            columns.firstIndex { column in
+                column.name.has(ColumnName.unit) && !Vocabulary.bill.matches(column.name)
+                    && !column.name.has(["price", "rate"])
+                    && column.texts.contains { test(ColumnName([$0])) }
+            }
+        }.first
+    }
+}

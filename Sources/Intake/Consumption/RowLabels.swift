@@ -1,0 +1,99 @@
+import Localization
+
+/// The labels of a consumption file's rows, which can say that a row is gas, an export or a cost.
+struct RowLabels {
+    private enum Flow {
+        case consumption
+        /// Consumption only if the file has nothing better: a net figure, or power.
+        case secondary
+        case other
+        case unknown
+    }
+
+    /// A column with more different texts has names or remarks.
+    private static let textLimit: Int = 300
+
+    private let columns: ConsumptionColumns
+    /// By column, of the rows that are read.
+    private(set) var texts: [Int: Set<String>] = [:]
+
+    /// - Throws: also if the file has too many values, before any of them is parsed.
+    init(_ table: TableFile, _ columns: ConsumptionColumns) throws(IntakeError) {
+        self.columns = columns
+        let reader: RowReader = RowReader(table, columns.read, ReadOptions())
+        var values: Int = 0
+        try table.forEachRecord(below: columns.read.headerLine) { record in
+            guard reader.isChosen(record), !reader.isRemark(record) else { return true }
+            for place in columns.labels where texts[place, default: []].count < Self.textLimit {
+                texts[place, default: []].insert(record.text(place))
+            }
+            values += columns.read.isSum ? 1 : columns.read.energies.count
+            return values <= ConsumptionFile.rowLimit
+        }
+        guard values <= ConsumptionFile.rowLimit else {
+            throw .tooManyRows(table.name, limit: ConsumptionFile.rowLimit)
+        }
+    }
+
+    /// The rows to leave out, by the first column whose labels are all understood.
+    var exclusion: (column: Int, texts: Set<String>)? {
+        for place in columns.labels {
+            let flows: [String: Flow] = flows(in: place)
+            guard !flows.values.contains(.unknown), flows.count < Self.textLimit,
+                let best = [Flow.consumption, .secondary].first(where: flows.values.contains)
+            else { continue }
+            let others: Set<String> = Set(flows.filter { $0.value != best }.keys)
+            if !others.isEmpty { return (place, others) }
+        }
+        return nil
+    }
+
+    /// - Throws: a question if rows of something else remain.
+    func check() throws(IntakeError) {
+        for place in columns.labels {
+            let flows: [String: Flow] = flows(in: place)
+            guard flows.values.contains(.other) else { continue }
+            let name: String = columns.read.names[place]
+            let possible: [String] = flows.filter { $0.value != .other }.keys.sorted()
+            let contents: Phrase = ReadQuestion.contents(name, flows.keys.sorted())
+            guard possible.isEmpty else {
+                throw .ask(
+                    Phrase("The rows are of several meters or flows."), contents,
+                    Phrase("Choose the rows that are consumption; several are added up."),
+                    remedy: .choose([ReadQuestion.rows(name, possible, likely: nil)]))
+            }
+            // The user's column overrules a doubt about the direction, but gas stays gas.
+            if !columns.isChosen || flows.keys.contains(where: { ColumnName([$0]).isNoElectricity })
+            {
+                throw .noElectricity(contents)
+            }
+        }
+    }
+
+    /// Empty if the user chose rows by this column, or if it has names and not labels.
+    private func flows(in place: Int) -> [String: Flow] {
+        guard !columns.read.conditions.contains(where: { $0.column == place }) else { return [:] }
+        let cells: [String] = Array(texts[place, default: []])
+        let labels: [ColumnName] = cells.map { ColumnName([String($0.prefix(200))]) }
+        let flows: [Flow] = labels.map(Self.flow)
+        // "Gas meter" is a label in any column, but "Gas Street" only beside "Electricity".
+        let hasLabels: Bool =
+            columns.flows.contains(place) || place == columns.read.unit
+            || !cells.contains("")
+                && zip(labels, flows).contains { $1 == .other && $0.isPlainLabel }
+            || labels.contains(where: \.isOtherCarrier)
+                && labels.contains { Vocabulary.electricity.matches($0) }
+        return hasLabels ? Dictionary(uniqueKeysWithValues: zip(cells, flows)) : [:]
+    }
+
+    private static func flow(of label: ColumnName) -> Flow {
+        if label.isNoElectricity || label.isOutflow || label.folded == "counter" { return .other }
+        if label.has(["forecast", "budget", "target"]) { return .other }
+        if label.has(["net", "demand", "total"]) || label.convertedUnit?.isPower == true {
+            return .secondary
+        }
+        if label.isConsumption { return .consumption }
+        if label.meaningOfLabel != nil || label.hasGridRegister { return .other }
+        return label.statesUnit || Vocabulary.electricity.matches(label) ? .consumption : .unknown
+    }
+}

@@ -1,0 +1,114 @@
+import Localization
+import Synchronization
+import Wire
+
+/// A column of a device file that is not recorded, but can contradict what is.
+final class UnreadColumn: Sendable {
+    /// Names, places and stories may mention the wind or the diesel that a plant replaced.
+    private static let freeText: Set<String> = ColumnName.name.union([
+        "address", "city", "town", "village", "street", "owner", "customer", "client", "company",
+        "installer", "manufacturer", "backup", "replaces", "replaced", "baseline", "previous",
+    ])
+
+    private let place: Int
+    private let name: String
+    private let isTechnology: Bool
+    private let isUnit: Bool
+    /// What a "yes" in this column says, such as `Off-grid` or `Wind`.
+    private let affirmed: ColumnName
+    /// By cell, since a fleet repeats a few texts a million times.
+    private let known: Mutex<[String: Statement?]> = Mutex([:])
+
+    /// Nil for a column of free text.
+    init?(_ text: String, at place: Int) {
+        let name: ColumnName = ColumnName([text])
+        isTechnology = Vocabulary.technology.matches(name)
+        guard !name.has(Self.freeText.subtracting(isTechnology ? ColumnName.name : [])) else {
+            return nil
+        }
+        self.place = place
+        self.name = text
+        isUnit = name.has(ColumnName.unit)
+        affirmed = name
+    }
+
+    /// What a cell says about its device.
+    private enum Statement {
+        case otherSource
+        case connection(isOnGrid: Bool)
+        case otherUnit
+    }
+
+    private func statement(in cell: String) -> Statement? {
+        // Serial numbers, dates and amounts say nothing.
+        guard (1...200).contains(cell.utf8.count),
+            isTechnology || cell.utf8.count(where: DecimalText.isDigit) < 3
+        else { return nil }
+        return known.withLock { known in
+            if let statement = known[cell] { return statement }
+            let statement: Statement? = read(cell)
+            if known.count < 1_000 { known[cell] = .some(statement) }
+            return statement
+        }
+    }
+
+    private func read(_ cell: String) -> Statement? {
+        if let flag = try? TypedValue.flag(cell) {
+            if let isOnGrid = Self.connection(affirmed) {
+                return .connection(isOnGrid: isOnGrid == flag)
+            }
+            return flag && Self.isOtherSource(affirmed) && Int(cell) == nil ? .otherSource : nil
+        }
+        let label: ColumnName = ColumnName([cell])
+        guard isTechnology || label.terms.count <= 3 else { return nil }
+        if Self.isOtherSource(label) { return .otherSource }
+        if isUnit, ["w", "wp", "mw", "mwp"].contains(cell.nameKey) { return .otherUnit }
+        return Self.connection(label).map { .connection(isOnGrid: $0) }
+    }
+
+    /// - Throws: if the device's technology is not solar. Other contradictions are doubts.
+    func doubt(
+        in record: TableRecord, grid: ProtoGridConnection
+    ) throws(RowProblem) -> Phrase? {
+        let cell: String = record.text(place)
+        guard let statement = statement(in: cell) else { return nil }
+        let arguments: KeyValuePairs<String, any PhraseArgument> = [
+            "column": name.cell, "text": cell.cell,
+        ]
+        switch statement {
+        case .otherSource where isTechnology && !ColumnName([cell]).isSolar:
+            throw RowProblem(line: record.line, column: name, message: DeviceColumns.notSolar(cell))
+        case .otherSource:
+            return Phrase(
+                "The column “{column}” says “{text}”, but only solar electricity earns D-RECs.",
+                arguments)
+        case .otherUnit:
+            return Phrase(
+                "The column “{column}” says “{text}”, but the capacity is read in kW.", arguments)
+        case .connection(let isOnGrid):
+            guard isOnGrid != [.captive, .exportAllowed].contains(grid) else { return nil }
+            return Phrase(
+                """
+                The column “{column}” says “{text}”, but the column “gridInterconnection” does not \
+                say the same.
+                """, arguments)
+        }
+    }
+
+    private static func isOtherSource(_ label: ColumnName) -> Bool {
+        Vocabulary.otherTechnology.matches(label) || Vocabulary.heat.matches(label)
+    }
+
+    /// Whether words such as "grid-tied" or "hors réseau" say that a device is on the grid.
+    static func connection(_ label: ColumnName) -> Bool? {
+        let key: String = label.folded.nameKey
+        let isolated: [String] = [
+            "offgrid", "nogrid", "standalone", "horsreseau", "aislad", "isolad", "inselanlage",
+        ]
+        if isolated.contains(where: key.contains) { return false }
+        guard Vocabulary.grid.matches(label) || key.contains("grid"), !key.contains("minigrid"),
+            !key.contains("microgrid"), Vocabulary.connection.matches(label) || key == "grid"
+        else { return nil }
+        return !label.has(["not", "no", "non", "nicht", "sin", "sans"])
+    }
+}

@@ -1,0 +1,68 @@
+import Wire
+
+/// Tells counters from the energy of each row.
+extension ReadFile {
+    mutating func findKind(_ options: ReadOptions) throws(IntakeError) {
+        let names = columns.energies.map { ColumnName([self.names($0)]) }
+        let isLifetime = names.allSatisfy(\.isLifetime)
+        let isReading = !columns.isOwn && names.allSatisfy(Vocabulary.counter.matches)
+        let isOfDay = names.allSatisfy { Vocabulary.today.matches($0) }
+        // Rows that say their kind or their window say what they are, unless the name differs.
+        guard columns.kind == nil, !columns.hasWindows || isReading || isLifetime else { return }
+        var votes: [ValueKind: Int] = [:]
+        var isOpen = false
+        for survey in series.values {
+            guard let step = survey.spacing.common else { continue }
+            if isLifetime, survey.shape.isSteady, survey.shape.rises > 0 {
+                votes[.counter, default: 0] += survey.rows
+            } else if let kind = survey.shape.kind(step: step),
+                kind != .energy || !mayBeCounter(survey.shape, step, isReading: isReading)
+            {
+                // A file of one day shows no restart.
+                let isOneDay = isOfDay && kind == .counter && survey.shape.isOneDayFromNearZero
+                votes[isOneDay ? .counterOfDay : kind, default: 0] += survey.rows
+            } else if isOfDay, step.seconds < SeriesShape.longRow {
+                votes[.counterOfDay, default: 0] += survey.rows
+            } else if options.kind == .aggregate {
+                votes[survey.shape.counterKind(step: step), default: 0] += survey.rows
+            } else {
+                isOpen = true
+            }
+        }
+        let likely = votes.max { $0.value < $1.value }?.key
+        switch options.kind {
+        case .aggregate: kind = likely.flatMap { $0 == .energy ? nil : $0 } ?? .counter
+        case nil:
+            guard likely != nil || !isOpen else { throw .question(.counterOrEnergy) }
+            kind = likely ?? .energy
+        default: kind = .energy
+        }
+        if columns.hasWindows, kind != .energy { kind = .counter }
+    }
+
+    /// Whether a series too short to prove it may be a counter. drec's own layouts say energy.
+    private func mayBeCounter(_ shape: SeriesShape, _ step: Step, isReading: Bool) -> Bool {
+        guard !columns.isOwn, shape.isSteady else { return false }
+        return isReading && shape.rises > 0
+            || step.seconds >= SeriesShape.longRow && shape.isLikeCounter
+    }
+
+    private func names(_ energy: ReadColumns.Energy) -> String {
+        columns.names.indices.contains(energy.column) ? columns.names[energy.column] : ""
+    }
+
+    /// Adds up the readings of counters that restart, so that summaries state what is recorded.
+    mutating func countRestartingCounters() throws(IntakeError) {
+        guard ![.energy, .counter].contains(kind) else { return }
+        var counted: [SeriesSurvey.Counted] = Array(repeating: .init(), count: series.count)
+        var rows: ReadRows = try ReadRows(self, batchSize: 10_000)
+        while let batch = try rows.nextBatch() {
+            for case .success(let read) in batch {
+                if let position = series.position(of: read.externalID) {
+                    counted[position].add(read)
+                }
+            }
+        }
+        series.counted = counted
+    }
+}

@@ -1,0 +1,112 @@
+import Primitives
+
+/// Settles whether the only time of a row starts or closes its period.
+extension ReadFile {
+    /// Whether a part of the rows, such as the refused ones, would be read in another way.
+    package var needsAllRows: Bool {
+        isDerived || ![.energy, .counter].contains(kind) || hasVaryingPeriods
+    }
+
+    /// Whether no single number of seconds gives the periods.
+    var hasVaryingPeriods: Bool {
+        reader.closedPeriod != nil || lengths.contains { $0?.isEven == false }
+    }
+
+    mutating func findHourNumbers() throws(IntakeError) {
+        guard let time = columns.start, time.isNumbered, let place = time.clock else { return }
+        let numbers: HourNumbers = try HourNumbers(place, dates: time.column, in: self)
+        reader.hourNumbers = numbers
+        if reader.options.timestampMeans == nil {
+            reader.options.timestampMeans = numbers.isEnd ? .end : .start
+        }
+    }
+
+    /// The distances between rows show their lengths only in order of time.
+    mutating func sortDayColumns() throws(IntakeError) {
+        guard table.hasPeriodColumns, columns.start?.clock != nil else { return }
+        var rows: [(time: Int, record: TableRecord)] = []
+        try forEachRecord { record in
+            rows.append((reader.time(of: record) ?? .max, record))
+            return rows.count <= ReadRows.sortedLimit
+        }
+        guard rows.count <= ReadRows.sortedLimit else {
+            throw .tooManyRows(table.name, limit: ReadRows.sortedLimit)
+        }
+        sortedRecords = rows.sorted { $0.time < $1.time }.map(\.record)
+    }
+
+    /// - Throws: a question about dates like those of bills, which can be either.
+    mutating func findClosingTimes() throws(IntakeError) {
+        let stated: ReadOptions.TimestampMeaning? = reader.options.timestampMeans
+        guard !columns.hasWindows, [.energy, .counterOfYear].contains(kind), stated != .start,
+            let longest = series.values.max(by: { $0.rows < $1.rows })
+        else { return }
+        if let period = closedPeriod(longest) {
+            reader.closedPeriod = period
+            reader.options.timestampMeans = nil
+            reader.prepared = nil
+            try addRows()
+            return try survey(reader.options)
+        }
+        guard stated == nil, !columns.isNamedStart, !columns.isOwn else { return }
+        if columns.isNamedEnd || columns.isConsumption && startsOneStepLate(longest) {
+            reader.options.timestampMeans = .end
+        } else if longest.spacing.isLikeBills, !longest.edges.areMonthStarts,
+            reader.options.intervalSeconds == nil
+        {
+            throw .question(.startOrEnd(column: columns.name(columns.start?.column) ?? ""))
+        }
+    }
+
+    /// The length of periods that are dated by their last day: months, or "Week ending".
+    private func closedPeriod(_ longest: SeriesSurvey) -> Step? {
+        let name: ColumnName = ColumnName([columns.name(columns.start?.column)].compactMap(\.self))
+        var step: Step? = longest.spacing.shortest
+        if step == nil, name.has(CalendarColumns.months) { step = .months(1) }
+        if let seconds = reader.options.intervalSeconds { step = .seconds(Int(seconds)) }
+        guard let step else { return nil }
+        let month: Int = Step.months(1).seconds
+        guard step.seconds < Spacing.shortestBill else {
+            guard series.values.allSatisfy(\.edges.areMonthEnds) else { return nil }
+            return .months((step.seconds + month / 2) / month)
+        }
+        let isLastDay: Bool =
+            columns.isNamedEnd && longest.edges.areDates && !longest.spacing.isLikeBills
+        return isLastDay && reader.options.timestampMeans == nil ? step : nil
+    }
+
+    /// Load profiles run from 00:15 to midnight.
+    private func startsOneStepLate(_ survey: SeriesSurvey) -> Bool {
+        guard let step = survey.spacing.lengths()?.step(at: survey.first, isEnd: false).seconds,
+            step <= 3_600
+        else { return false }
+        return survey.edges.firstClock == step
+            && (survey.edges.lastClock == 0 || step < 3_600 || columns.hasPower)
+    }
+}
+
+/// Where a device's times lie in their days and months, on the file's clock.
+struct TimeEdges: Sendable {
+    private(set) var areDates: Bool = true
+    private(set) var areMonthStarts: Bool = true
+    private(set) var areMonthEnds: Bool = true
+    private var first: Int = .max
+    private var last: Int = 0
+
+    var firstClock: Int { first % Step.day.seconds }
+    var lastClock: Int { last % Step.day.seconds }
+
+    mutating func add(_ time: WrittenTime) {
+        first = min(first, time.wallSeconds)
+        last = max(last, time.wallSeconds)
+        areDates = areDates && time.isDay
+        guard areMonthStarts || areMonthEnds else { return }
+        let day: CivilDay = CivilDay(Timestamp(UInt64(clamping: time.wallSeconds)))
+        let clock: Int = time.wallSeconds % Step.day.seconds
+        let isLastDay: Bool = day.day == CivilDay.days(inMonth: day.month, of: day.year)
+        // East of Greenwich, a month starts in the evening of UTC.
+        let isEvening: Bool = time.offset == 0 && clock >= 36_000 && clock.isMultiple(of: 900)
+        areMonthStarts = areMonthStarts && (day.day == 1 || isLastDay && isEvening)
+        areMonthEnds = areMonthEnds && isLastDay && (clock == 0 || clock >= 86_340)
+    }
+}

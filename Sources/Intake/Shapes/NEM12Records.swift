@@ -1,0 +1,95 @@
+import Localization
+import Primitives
+
+/// Australia's format for interval meters. A record `200` opens a channel of a connection, and each
+/// record `300` below it has one day's values.
+struct NEM12Records: TableShape {
+    private struct Channel {
+        let site: String
+        let flow: String
+        let unit: String
+        let seconds: Int
+    }
+
+    private static let header: [String] = ["site", "flow", "start", "end", "value", "unit"]
+
+    /// The market's clock has no summer time.
+    private let offsetHours: Int
+    private var channel: Channel?
+    private var hasHeader: Bool = false
+
+    /// Nil for any other table. Retailers often leave out the opening record `100`.
+    init?(_ head: [TableRecord], zone: Zone) {
+        let records: [TableRecord] = head.prefix(3).filter { $0.text(0) != "100" }
+        guard records.prefix(2).map({ $0.text(0) }) == ["200", "300"], records[1].fields.count > 24
+        else { return nil }
+        offsetHours = zone.name == "Australia/Perth" ? 8 : 10
+    }
+
+    var notes: [Phrase] {
+        [Phrase("Dates and times are read in {zones}.", ["zones": "UTC+\(offsetHours)"])]
+    }
+
+    mutating func rewrite(_ record: TableRecord) throws(RowProblem) -> [TableRecord] {
+        do throws(ValueProblem) {
+            switch record.text(0) {
+            case "200":
+                channel = nil
+                channel = try Self.channel(of: record)
+                defer { hasHeader = true }
+                return hasHeader ? [] : [TableRecord(line: record.line, fields: Self.header)]
+            case "300": return try intervals(of: record)
+            case "100", "400", "500", "900": return []
+            case let other:
+                if record.isEmpty { return [] }
+                throw ValueProblem(other, isNotAmong: ["100", "200", "300", "400", "500", "900"])
+            }
+        } catch {
+            throw RowProblem(line: record.line, message: error.message)
+        }
+    }
+
+    private static func channel(of record: TableRecord) throws(ValueProblem) -> Channel {
+        let lengths: [Int] = [1, 5, 10, 15, 30, 60]
+        guard let minutes = Int(record.text(8)), lengths.contains(minutes) else {
+            throw ValueProblem(record.text(8), isNotAmong: lengths.map(String.init))
+        }
+        let suffix: String = record.text(4).uppercased()
+        let flow: String =
+            switch suffix.first {
+            case "E": "Import"
+            case "B": "Export"
+            case "N": "Net"
+            case "K", "Q": "Reactive"
+            default: suffix
+            }
+        return Channel(
+            site: "\(record.text(1)) \(suffix)", flow: flow, unit: record.text(7),
+            seconds: minutes * 60)
+    }
+
+    private func intervals(of record: TableRecord) throws(ValueProblem) -> [TableRecord] {
+        guard let channel else { throw .noUnit }
+        let count: Int = Step.day.seconds / channel.seconds
+        // A letter for the day's quality follows the values.
+        let values: ArraySlice<String> = record.fields.dropFirst(2).prefix {
+            $0.trimmed.first?.isLetter != true
+        }
+        guard values.count >= count, values.dropFirst(count).allSatisfy(\.trimmed.isEmpty) else {
+            throw ValueProblem(
+                Phrase(
+                    "the day needs {expected} values, not {found}",
+                    ["expected": count, "found": values.count]))
+        }
+        let midnight: Int = try WrittenTime(record.text(1)).wallSeconds - offsetHours * 3_600
+        let times: [String] = try (0...count).map { index throws(ValueProblem) in
+            try WrittenTime.timestamp(midnight + index * channel.seconds).description
+        }
+        return values.prefix(count).enumerated().map { index, value in
+            let fields: [String] = [
+                channel.site, channel.flow, times[index], times[index + 1], value, channel.unit,
+            ]
+            return TableRecord(line: record.line, fields: fields, part: index)
+        }
+    }
+}

@@ -1,0 +1,223 @@
+import Foundation
+import Localization
+import Primitives
+
+/// Converts Green Button XML (NAESB ESPI) to a table with a row for each interval.
+///
+/// The feed's entries are linked: a block of intervals belongs to a meter reading, which belongs to
+/// a usage point and refers to a reading type with the unit and the direction.
+final class GreenButtonFeed {
+    private struct Interval {
+        var line: Int = 0
+        var start: Int?
+        var seconds: Int?
+        var value: String = ""
+    }
+
+    private struct Entry {
+        var kind: String = ""
+        var link: String = ""
+        var parent: String = ""
+        var related: [String] = []
+        var facts: [String: String] = [:]
+        var intervals: [Interval] = []
+    }
+
+    private static let kinds: Set<String> = [
+        "UsagePoint", "MeterReading", "ReadingType", "IntervalBlock", "LocalTimeParameters",
+    ]
+    private static let facts: Set<String> = [
+        "title", "kind", "uom", "powerOfTenMultiplier", "flowDirection", "commodity",
+        "intervalLength", "accumulationBehaviour", "tzOffset", "dstStartRule",
+    ]
+    private static let units: [String: String] = [
+        "72": "Wh", "38": "W", "71": "VAh", "73": "VArh", "169": "therm", "42": "m3", "119": "ft3",
+        "128": "gal", "61": "VA", "63": "VAr",
+    ]
+    private static let textLimit: Int = 1_000
+
+    private let name: String
+    private var entries: [Entry] = []
+    private var entry: Entry = Entry()
+    private var interval: Interval?
+    private var text: String = ""
+    private var count: Int = 0
+
+    private init(name: String) { self.name = name }
+
+    static func isFeed(_ start: [UInt8]) -> Bool {
+        guard start.prefix(8).contains(UInt8(ascii: "<")) else { return false }
+        return String(decoding: start.filter { $0 != 0 }, as: UTF8.self).contains("naesb.org/espi")
+    }
+
+    /// The table as ``TableForm/workbook`` describes it.
+    static func table(of stream: some ByteStream, name: String) throws(IntakeError) -> [UInt8] {
+        let feed: GreenButtonFeed = GreenButtonFeed(name: name)
+        let reader: XMLReader = XMLReader()
+        reader.begin = { [unowned reader] element, attributes in
+            feed.begin(element, attributes, line: reader.line)
+            if feed.count > ConsumptionFile.rowLimit { reader.stop() }
+        }
+        reader.text = { part in
+            if feed.text.utf8.count < textLimit { feed.text += part.prefix(textLimit) }
+        }
+        reader.end = feed.end
+        guard try reader.read(stream) else { throw feed.damaged }
+        guard feed.count <= ConsumptionFile.rowLimit else {
+            throw .tooManyRows(name, limit: ConsumptionFile.rowLimit)
+        }
+        return try feed.rows()
+    }
+
+    private var damaged: IntakeError {
+        .unsuitable(path: name, reason: Phrase("This file is damaged: save it again."))
+    }
+
+    // MARK: Elements
+
+    private func begin(_ element: String, _ attributes: [String: String], line: Int) {
+        text = ""
+        switch element {
+        case "entry": entry = Entry()
+        case "IntervalReading":
+            interval = Interval(line: line)
+            count += 1
+        case "link":
+            let target: String = String(attributes["href", default: ""].prefix(Self.textLimit))
+            if attributes["rel"] == "self" { entry.link = target }
+            if attributes["rel"] == "up" { entry.parent = target }
+            if attributes["rel"] == "related", entry.related.count < 20 {
+                entry.related.append(target)
+            }
+        default:
+            if entry.kind.isEmpty, Self.kinds.contains(element) { entry.kind = element }
+        }
+    }
+
+    private func end(_ element: String) {
+        let value: String = text.trimmingCharacters(in: .whitespacesAndNewlines)
+        switch element {
+        case "entry" where !entry.kind.isEmpty:
+            if entry.intervals.isEmpty { count += 1 }
+            entries.append(entry)
+            entry = Entry()
+        case "IntervalReading":
+            if let interval { entry.intervals.append(interval) }
+            interval = nil
+        case "start": interval?.start = UInt32(value.prefix { $0 != "." }).map(Int.init)
+        case "duration": interval?.seconds = UInt32(value).map(Int.init)
+        case "value": interval?.value = value
+        default:
+            if Self.facts.contains(element), entry.facts[element] == nil {
+                entry.facts[element] = value
+            }
+        }
+    }
+
+    // MARK: Rows
+
+    /// The entries of one kind, by the links that lead to them.
+    private struct Index {
+        var all: [Entry] = []
+        private var byLink: [Substring: Int] = [:]
+
+        init(_ kind: String, in entries: [Entry]) {
+            for entry in entries where entry.kind == kind {
+                // Some feeds repeat an entry for each day.
+                if let known = byLink[entry.link[...]], all[known].facts == entry.facts { continue }
+                for link in [entry.link] + entry.related { byLink[link[...]] = all.count }
+                all.append(entry)
+            }
+        }
+
+        /// The only entry, or the one at or above one of these links.
+        func position(_ links: [String]) -> Int? {
+            guard all.count != 1 else { return 0 }
+            for link in links where !link.isEmpty {
+                var path: Substring = link[...]
+                while byLink[path] == nil, let slash = path.lastIndex(of: "/") {
+                    path = path[..<slash]
+                }
+                if let found = byLink[path] { return found }
+            }
+            return nil
+        }
+    }
+
+    private func rows() throws(IntakeError) -> [UInt8] {
+        let points: Index = Index("UsagePoint", in: entries)
+        let readings: Index = Index("MeterReading", in: entries)
+        let types: Index = Index("ReadingType", in: entries)
+        // A feed that puts North America's summer time at Greenwich counts on the local clock.
+        let isLocal: Bool = entries.contains {
+            $0.facts["tzOffset"] == "0" && $0.facts["dstStartRule"] == "360E2000"
+        }
+        var table: WorkbookText = WorkbookText()
+        table.addRow(["site", "flow", "series", "start", "end", "value", "unit"], line: 1)
+        for block in entries where !block.intervals.isEmpty {
+            let series: Int? = readings.position([block.parent, block.link])
+            let reading: Entry = if let series { readings.all[series] } else { block }
+            let point: Int? = points.position([reading.parent, reading.link])
+            guard let type = types.position(reading.related).map({ types.all[$0].facts }) else {
+                throw damaged
+            }
+            let labels: [String] = [
+                Self.site(point, among: points.all),
+                Self.flow(type, service: point.flatMap { points.all[$0].facts["kind"] }),
+                series.map { "\($0 + 1)" } ?? "",
+            ]
+            for interval in block.intervals {
+                let cells: [String] = Self.cells(interval, type, isLocal: isLocal)
+                table.addRow(labels + cells, line: interval.line)
+            }
+        }
+        return table.bytes
+    }
+
+    private static func site(_ point: Int?, among points: [Entry]) -> String {
+        guard let point else { return ConsumptionColumns.onlySite }
+        let title: String = points[point].facts["title", default: ""].limited(to: 45)
+        let name: String = title.isEmpty ? ConsumptionColumns.onlySite : title
+        return points.count > 1 ? "\(name) \(point + 1)" : name
+    }
+
+    private static func flow(_ type: [String: String], service: String?) -> String {
+        guard [nil, "0"].contains(service), [nil, "0", "1", "2"].contains(type["commodity"]) else {
+            return "Gas, heat or water"
+        }
+        guard !["1", "2", "3", "9"].contains(type["accumulationBehaviour"]) else {
+            return "Counter"
+        }
+        return switch type["flowDirection"] {
+        case nil, "0", "1": "Import"
+        case "4": "Net"
+        default: "Export"
+        }
+    }
+
+    private static func cells(
+        _ interval: Interval, _ type: [String: String], isLocal: Bool
+    ) -> [String] {
+        let usual: Int? = type["intervalLength"].flatMap { UInt32($0) }.map(Int.init)
+        var times: [String] = ["", ""]
+        if let start = interval.start, let seconds = interval.seconds ?? usual {
+            times = [start, start + seconds].map {
+                String(Timestamp(UInt64($0)).description.dropLast(isLocal ? 1 : 0))
+            }
+        }
+        let power: String = String(type["powerOfTenMultiplier", default: "0"].prefix(4))
+        let unit: String = String(type["uom", default: ""].prefix(4))
+        let isScaled: Bool = power != "0" && !interval.value.isEmpty
+        return times + [
+            isScaled ? "\(interval.value)e\(power)" : interval.value, units[unit, default: unit],
+        ]
+    }
+}
+
+extension WorkbookText {
+    fileprivate mutating func addRow(_ cells: [String], line: Int) {
+        beginRow(line)
+        for (column, cell) in cells.enumerated() { put(cell, in: column) }
+        endRow()
+    }
+}

@@ -1,0 +1,59 @@
+import Localization
+
+/// Chooses the sheet of a workbook by its rows and its name.
+extension TableFile {
+    /// The table of readings, in the shape that ``ReadFile`` reads.
+    package func forReadings(_ options: ReadOptions) throws(IntakeError) -> TableFile {
+        try choosingSheet(options) { name in
+            let meaning: ColumnMeaning = name.meaning(hasEnergyUnit: true)
+            // A sheet may well be called "Export", "House 4" or "Production and consumption".
+            return [.plan, .heat].contains(meaning) || TextEvidence.isOtherEnergy(name)
+        }
+    }
+
+    /// - Parameter isDoubtful: whether a sheet's name suggests other values than those wanted.
+    /// - Throws: a question if several sheets have dated values, or the only one is doubtful.
+    func choosingSheet(
+        _ options: ReadOptions, isDoubtful: (ColumnName) -> Bool
+    ) throws(IntakeError) -> TableFile {
+        guard options.sheet == nil, !isSheetChosen, let workbook else {
+            return try opening(sheet: options.sheet).reshaped(options)
+        }
+        var fitting: [String] = []
+        try workbook.forEachTable(named: nil, rowLimit: 100) { sheet, bytes in
+            var sample: TableFile = self
+            sample.content = .workbook(sheet: sheet, bytes)
+            if sample.hasDatedValues(options) { fitting.append(sheet) }
+            return true
+        }
+        let likely: [String] = fitting.filter { !isDoubtful(ColumnName([$0])) }
+        guard fitting.count < 2, likely == fitting else {
+            throw .question(.sheet(among: fitting, likely: likely.count == 1 ? likely[0] : nil))
+        }
+        return try opening(sheet: fitting.first).reshaped(options)
+    }
+
+    /// Another sheet of the same workbook. A file that is no workbook stays as it is.
+    package func opening(sheet wanted: String?) throws(IntakeError) -> TableFile {
+        guard let wanted, let workbook else { return self }
+        var table: TableFile = self
+        table.isSheetChosen = true
+        guard wanted != sheet else { return table }
+        let text: (sheet: String, bytes: [UInt8]) = try workbook.text(ofSheet: wanted)
+        table.content = .workbook(sheet: text.sheet, text.bytes)
+        table.shapes = []
+        return table
+    }
+
+    private func hasDatedValues(_ options: ReadOptions) -> Bool {
+        // A sheet whose periods are unclear gets its own message once it is chosen.
+        guard let records = try? reshaped(options).head() else { return true }
+        guard CalendarColumns(records) == nil else { return true }
+        guard let head = TableHead(Array(records.prefix(TableHead.limit))) else { return false }
+        return head.columns.contains { $0.isMostly($0.times, of: head.rowCount) }
+            && head.columns.contains {
+                $0.isMostly($0.numbers, of: head.rowCount) && $0.times < $0.numbers
+                    && $0.name.meaning(hasEnergyUnit: $0.name.statesUnit) != .noEnergy
+            }
+    }
+}

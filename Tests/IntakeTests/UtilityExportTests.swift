@@ -1,0 +1,163 @@
+import Foundation
+import Intake
+import Localization
+import Mutations
+import Primitives
+import Testing
+
+@Suite("Consumption as utilities export it")
+struct UtilityExportTests {
+    private func read(
+        _ text: String, zone: String = "UTC", _ choose: (inout ReadOptions) -> Void = { _ in }
+    ) throws -> ConsumptionFile {
+        var options = ReadOptions(timeZone: try ReadOptions.timeZone(named: zone))
+        choose(&options)
+        return try ConsumptionFile(
+            TableFile(bytes: Array(text.utf8)), options, country: CountryCode("KEN"))
+    }
+
+    /// Each site with its rows as first day:Wh, or the refusal.
+    private func result(_ text: String, _ choose: (inout ReadOptions) -> Void = { _ in }) -> String
+    {
+        do {
+            return try read(text + "\n", choose).sites.map { site in
+                site.name
+                    + site.rows.map { " \($0.start.description.prefix(10)):\($0.wattHours)" }
+                    .joined()
+            }.joined(separator: "; ")
+        } catch {
+            return "refused: \(error)"
+        }
+    }
+
+    @Test(
+        "Every shape gives the true energy of each interval, also when the clocks change",
+        arguments: MeteredLoad.Shape.allCases)
+    func shapes(shape: MeteredLoad.Shape) throws {
+        for seed in TestTier.seeds(8, quick: 2, large: 60) {
+            var random = SmallRandom(seed: seed)
+            let load = MeteredLoad(shape, &random)
+            var text = load.text
+            if shape != .greenButton, Bool.random(using: &random) {
+                text = text.replacing(",", with: ";").replacing(".", with: ",")
+                text = "\u{FEFF}" + text.replacing("\n", with: "\r\n")
+            }
+            let found = try read(text, zone: load.zone).sites.flatMap(\.rows).map {
+                MeteredLoad.Interval(
+                    start: Int($0.start.rawValue), end: Int($0.end.rawValue),
+                    wattHours: Int($0.wattHours))
+            }
+            #expect(found == load.intervals, "seed \(seed): \(text.prefix(200))")
+        }
+    }
+
+    private static let bills: [(String, String)] = [
+        ("Site,Nov-25 Wh,Dec-25 Wh,Total Wh\nA,3,4,7\nTotal,3,4,7", "A 2025-11-01:3 2025-12-01:4"),
+        ("Strom 2024 (Wh)\nStandort;März;April\nA;3;4", "A 2024-03-01:3 2024-04-01:4"),
+        (
+            "Year,Jan Wh,Jan Cost,Feb Wh,Feb Cost\n2024,5,9,2,9\n2025,3,9,,",
+            "Site 2024-01-01:5 2024-02-01:2 2025-01-01:3"
+        ),
+        (
+            "Site,Item,2026-01,2026-02\nA,Electricity (Wh),3,4\nA,Gas (Wh),8,9\nA,Cost,1,1",
+            "A 2026-01-01:3 2026-02-01:4"
+        ),
+        ("Date,Wh\n31.03.2025,3\n30.06.2025,4", "Site 2025-01-01:3 2025-04-01:4"),
+        ("Week ending,Wh\n2026-01-11,3\n2026-01-18,2", "Site 2026-01-05:3 2026-01-12:2"),
+        ("month,Usage (MMBtu)\n2026-01,1", "Site 2026-01-01:293071"),
+        ("month,Verbrauch in Megawattstunden\n2026-01,1", "Site 2026-01-01:1000000"),
+        ("month,Usage Wh,Demand (kW)\n2026-01,5,80", "Site 2026-01-01:5"),
+        ("month,Peak Wh,Off-peak Wh,Total Wh\n2026-01,1,2,3", "Site 2026-01-01:3"),
+        ("month,Usage Wh,Import Wh\n2026-01,5,5\n2026-02,4,4", "Site 2026-01-01:5 2026-02-01:4"),
+        ("month,Lamu Wh,Voi Wh\n2026-01,5,5", "Lamu 2026-01-01:5; Voi 2026-01-01:5"),
+        (
+            "Site,Meter ID,month,Wh\nA,70001,2026-01,5\nA,70002,2026-01,6",
+            "A (70001) 2026-01-01:5; A (70002) 2026-01-01:6"
+        ),
+        (
+            ",kW,\n\nZeit,Wert,Status\n2026-01-01 00:15,4,W\n2026-01-01 00:30,8,W",
+            "Site 2026-01-01:1000 2026-01-01:2000"
+        ),
+        ("month,Energia / kWh,Hind ct/kWh\n2026-01,5e-003,30", "Site 2026-01-01:5"),
+        ("Fra;Til;Wh\n2026-01-02 00.00;2026-01-02 01.00;5", "Site 2026-01-02:5"),
+        (
+            "Start,End,Time,Wh\n2026-01-01,2026-02-01,2026-01-02 08:00,5\n"
+                + "2026-01-01,2026-02-01,2026-01-02 09:00,4", "Site 2026-01-02:5 2026-01-02:4"
+        ),
+        ("Site,month,Wh\nGas Street,2026-01,5", "Gas Street 2026-01-01:5"),
+        ("date,Wh\n2026-01-01,5\nDownloaded on 3 May 2026", "Site 2026-01-01:5"),
+    ]
+
+    @Test("Bills give their periods and energy", arguments: bills)
+    func bill(text: String, expected: String) { #expect(result(text) == expected) }
+
+    @Test("Months without a year are those of the claim, unless they run across New Year")
+    func years() {
+        let text = "Wh,Jan,Feb\nA,3,4"
+        #expect(result(text).contains("lack their year"))
+        #expect(result(text) { $0.year = 2025 } == "A 2025-01-01:3 2025-02-01:4")
+        #expect(result("Wh,Dec,Jan\nA,3,4") { $0.year = 2025 }.contains("lack their year"))
+    }
+
+    @Test(
+        "No option turns something else into electricity",
+        arguments: [
+            "month,Gasverbrauch (kWh)\n2026-01,5", "month,District heating (MWh)\n2026-01,5",
+            "month,Usage (therms)\n2026-01,5", "month,Usage cost\n2026-01,5",
+            "month,Usage (kVArh)\n2026-01,5", "month,Usage (€)\n2026-01,5",
+            "month,Usage,Units\n2026-01,5,ccf", "month,kWh,Service\n2026-01,5,Natural gas",
+            "month,Demand (kW)\n2026-01,5",
+        ])
+    func otherQuantities(text: String) {
+        for columns in [[], ["2"]] {
+            for unit in [nil, EnergyUnit.kilowattHour] {
+                let found = result(text) {
+                    $0.columns = columns
+                    $0.unit = unit
+                }
+                #expect(found.hasPrefix("refused"), "\(columns) \(found)")
+            }
+        }
+    }
+
+    @Test("A conversion is reported, and the user's unit only fills in for a missing one")
+    func units() throws {
+        let text = "month,Usage (GJ)\n2026-01,3.6"
+        #expect(try read(text).notes.contains { "\($0)" == "Values in GJ are converted to kWh." })
+        #expect(result(text) { $0.unit = .kilowattHour }.contains("unit is GJ, not kWh"))
+        let bare = text.replacing(" (GJ)", with: "")
+        #expect(result(bare) { $0.convertedUnit = .gigajoule } == "Site 2026-01-01:1000000")
+    }
+
+    @Test("The skipped hour may have zeros, but energy in it asks for a fixed offset")
+    func spring() throws {
+        let header = "Date,Unit" + (0..<48).map { ",\($0 / 2):\($0 % 2 * 3)0" }.joined()
+        let day = "\n2026-03-29,Wh" + (0..<48).map { [2, 3].contains($0) ? ",0" : ",5" }.joined()
+        #expect(try read(header + day, zone: "Europe/London").sites[0].rows.count == 46)
+        let full = header + day.replacing(",0", with: ",5")
+        let error = #expect(throws: IntakeError.self) { try read(full, zone: "Europe/London") }
+        #expect(error?.problem.answers.map(\.choice) == [.timeZone])
+        #expect(try read(full).sites[0].rows.count == 48)
+    }
+
+    @Test("A damaged export is refused, or its rows ascend without overlap")
+    func mutations() {
+        var random = SmallRandom(seed: 1)
+        let exports = MeteredLoad.Shape.allCases.map { shape in
+            let lines = MeteredLoad(shape, &random).text.split(separator: "\n")
+            return (lines.prefix(5) + lines.dropFirst(5).suffix(2)).joined(separator: "\n")
+        }
+        var mutator = Mutator(
+            seed: 7, corpus: (exports + Self.bills.map(\.0)).map { Array($0.utf8) })
+        var accepted = 0
+        for _ in TestTier.seeds(400, quick: 100, large: 6_000) {
+            let text = String(decoding: mutator.next(), as: UTF8.self)
+            for site in (try? read(text, zone: "Europe/Berlin"))?.sites ?? [] {
+                accepted += 1
+                #expect(site.rows.allSatisfy { $0.start < $0.end })
+                #expect(zip(site.rows, site.rows.dropFirst()).allSatisfy { $0.end <= $1.start })
+            }
+        }
+        #expect(accepted > 5)
+    }
+}
