@@ -37,7 +37,9 @@ struct BackupCommand: AsyncParsableCommand {
                 try await backup.write(keys: keys, replaying: replay)
             }
         } catch {
-            LastBackup.note(problems: ["\(error)".singleLine], in: backup.data)
+            let problem: String =
+                error is CocoaError ? "\(directory): \(SystemReason.of(error))" : "\(error)"
+            LastBackup.note(problems: [problem.singleLine], in: backup.data)
             throw error
         }
         LastBackup.note(problems: manifest.problems ?? [], in: backup.data)
