@@ -30,17 +30,9 @@ struct SettingsPage: Sendable {
                     id: $0.id.hex, start: Timestamp($0.begun), lastActive: Timestamp($0.seen),
                     isCurrent: $0.id == current)
             })
-        return .page(
-            SettingsView(
-                model: model, problems: problems.mapValues(\.localized), notice: notice + renewal
-            )
-            .page)
-    }
-
-    private var renewal: HTML {
-        guard visitor.mustChangePassword else { return .empty }
-        return .notice(
-            tr("This portal was restored from a backup. Choose a new password to continue."), .bad)
+        let view: SettingsView = SettingsView(
+            model: model, problems: problems.mapValues(\.localized), notice: notice)
+        return .page(visitor.mustChangePassword ? view.renewal : view.page)
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {

@@ -32,7 +32,18 @@ struct SettingsView {
                     """
                 )),
         ]
-        return PortalPage(
+        return layout(parts)
+    }
+
+    /// Only the password's form, since the others do nothing until it is changed.
+    var renewal: PortalPage {
+        let reason: HTML = tr(
+            "This portal was restored from a backup. Choose a new password to continue.")
+        return layout([.notice(reason, .bad), password])
+    }
+
+    private func layout(_ parts: [HTML]) -> PortalPage {
+        PortalPage(
             Phrase("Settings"), menu: .settings,
             subtitle: "\(user: model.name) · \(user: model.login)",
             hasProblems: !problems.isEmpty, body: "\(parts)")

@@ -172,6 +172,7 @@ def test_a_restore_revives_no_access_and_brings_newer_documents_back(site):
     site.drec("portal", "unlock", "bob", "--config", node.configuration)
     bo, _ = log_in("bob", PASSWORD)
     assert bo.ask("GET", "/my/people")[1] == "/my/you"
+    assert "Two-factor login" not in bo.ask("GET", "/my/you")[2]
     assert "another password" in bo.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": PASSWORD})[2]
     bo.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": NEW_PASSWORD})
     assert bo.ask("GET", "/my/people")[0] == 200
