@@ -46,8 +46,10 @@ struct CaseView {
         let measures: HTML? = subject.map {
             OversightForms(visitor: visitor, path: path, form: form, subject: $0).card
         }
+        // The first message says why it cannot be read.
+        let title: Phrase = thread.first.status == .found ? thread.subject : header.kind.phrase
         return PortalPage(
-            thread.subject, menu: .documents(header.kind),
+            title, menu: .documents(header.kind),
             subtitle: .enumeration(thread.parties.map { .account($0, names) }),
             actions: recall.map { .linkButton(.recall($0), tr("Open the recall")) } ?? .empty,
             body: form.notice + messages + (deal.map(dispute) ?? measures ?? review))
