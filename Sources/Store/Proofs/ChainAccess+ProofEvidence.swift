@@ -10,6 +10,7 @@ extension ChainAccess {
     /// Readings that stand for a range, who vouches for them, and what is frozen.
     func collectEvidence(of range: DRECRange, _ draft: inout ProofDraft) throws {
         try addLeaf(.project(range.series.project), &draft)
+        if draft.depth == .readings || draft.depth == .issuance { try requireEvidence(of: range) }
         switch draft.depth {
         case .readings: try collectAttestedReadings(of: range, &draft)
         case .issuance: try collectVerifications(of: range, &draft)
@@ -29,6 +30,21 @@ extension ChainAccess {
             draft.note(hole)
             end = leaf.key.word2
         }
+    }
+
+    /// A snapshot has no placements. A proof without them would fail as if it were forged.
+    private func requireEvidence(of range: DRECRange) throws {
+        guard try base() != nil else { return }
+        let energy: Range<UInt64> = range.energy
+        let placed: UInt64? = try UInt64.fetchOne(
+            db, sql: "SELECT sum(min(offset + length, ?4) - max(offset, ?3)) \(Self.standing)",
+            arguments: [
+                range.series.project.sql, Int64(range.series.vintage),
+                Int64(bitPattern: energy.lowerBound), Int64(bitPattern: energy.upperBound),
+            ])
+        var known: UInt64 = placed ?? 0
+        for hole in try holes(of: range.series, within: energy) { known += UInt64(hole.count) }
+        guard known >= UInt64(energy.count) else { throw ProofUnavailableError.historyNotHeld }
     }
 
     /// The attested placements in some energy, as offset, issuing entry and verification.

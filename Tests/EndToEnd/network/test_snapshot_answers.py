@@ -13,6 +13,7 @@ from harness.cluster import Node
 from harness.portal_client import Client
 from harness.portal_cluster import PortalCluster
 from harness.sales import invoice_options
+from harness.settings import ROOT
 
 pytestmark = pytest.mark.heavy
 
@@ -43,38 +44,40 @@ def build(site):
     return pages
 
 
+def register(site, kind, name):
+    key = f"{site.folder}/{name}.key"
+    said = site.drec("account", "register", "--kind", kind, "--name", name, "--country", "IND", "--new-key", key,
+                     "--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1").stdout
+    return ["--key", key, "--account", said.split()[0]]
+
+
+def last_entry(site):
+    return str(site.node.ask("/v1/transactions?limit=1")["items"][0]["entry"])
+
+
 def add_faults(site):
     """A second producer corrects a day, has a device recalled, serves a reservation and is suspended."""
     initiative = ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"]
     buyer = ["--key", f"{site.network.directory}/buyer.key", "--account", site.buyer]
-
-    def register(kind, name):
-        key = f"{site.folder}/{name}.key"
-        said = site.drec("account", "register", "--kind", kind, "--name", name, "--country", "IND", "--new-key", key,
-                         *initiative).stdout
-        return ["--key", key, "--account", said.split()[0]]
-
-    def last_entry():
-        return str(site.node.await_status()["logSize"] - 1)
 
     def submit(device, watt_hours, *options):
         file = pathlib.Path(site.folder, "day.csv")
         file.write_text(f"device,start,end,wh\n{device},2025-05-01,2025-05-02,{watt_hours}\n")
         site.drec("readings", "submit", file, *options, *producer)
 
-    producer = register("developer", "Producer")
-    reviewers = [register("auditor", name) for name in ("First", "Second")]
+    producer = register(site, "developer", "Producer")
+    reviewers = [register(site, "auditor", name) for name in ("First", "Second")]
     for name, latitude in ("farm", "21.1"), ("shop", "22.1"):
         site.drec("device", "register", "--external-id", name, "--capacity-kw", "20", "--country", "IND",
                   "--commissioned", "2021-03-01", "--latitude", latitude, "--longitude", "79.1", *producer)
     site.drec("reservation", "ask", "--devices", "D5", "--kwh", "20", "--from", "2025-01-01", "--through",
               site.node.await_status()["headTime"][:10], *buyer)
-    site.drec("reservation", "accept", last_entry(), *producer)
+    site.drec("reservation", "accept", last_entry(site), *producer)
     submit("shop", 20_000)
     submit("farm", 30_000)
     submit("farm", 25_000, "--replace")
     site.drec("recall", "open", "D4", "--from", "2025-01-01", "--note", "No plant", *reviewers[0])
-    site.drec("recall", "confirm", last_entry(), "--yes", *reviewers[1])
+    site.drec("recall", "confirm", last_entry(site), "--yes", *reviewers[1])
     site.drec("account", "suspend", producer[3], "--reason", "falseData", *initiative)
 
 
@@ -119,7 +122,8 @@ def paths(full):
 
 
 def admits_its_gap(text):
-    return re.search(rb'"notHeld"|"history":\{|"history"[,\]]|"availableUnknown":true|"sourceUnknown"', text)
+    return re.search(rb'"notHeld"|"history":\{|"history"[,\]]|"availableUnknown":true|"sourceUnknown"'
+                     rb"|history starts after", text)
 
 
 def history_header(node, path):
@@ -195,3 +199,41 @@ def test_every_route_is_right_or_names_the_missing_history():
     assert "use a node with the whole history" in said.stderr
     site.network.close()
     assert not wrong, json.dumps(wrong, indent=1)
+
+
+def test_a_proof_of_attested_energy_holds_or_is_not_served():
+    site = PortalCluster(1)
+    owner = site.ledger.developer
+    initiative = ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"]
+    attestors = [register(site, kind, kind) for kind in ("auditor", "meteringOperator")]
+    for attestor in attestors:
+        site.drec("attestor", "allow", attestor[3], *initiative)
+    site.drec("programme", "set", f"{ROOT}/Genesis/programmes.csv", "--only", "3", *initiative)
+    site.drec("device", "register", "--external-id", "barn", "--capacity-kw", "20", "--country", "USA",
+              "--commissioned", "2021-03-01", "--latitude", "40.2", "--longitude", "-74.7", *owner)
+    project = site.drec("project", "open", "--programme", "3", "--region", "US-NJ", "--facility", "Barn",
+                        *owner).stdout.split()[0]
+    site.drec("project", "assign", project, "--devices", "D2", "--from", "2025-01-01", *owner)
+    file = pathlib.Path(site.folder, "day.csv")
+
+    def issue(month):
+        file.write_text(f"device,start,end,wh\nbarn,{month}-01,{month}-02,40000\n")
+        site.drec("readings", "submit", file, *owner)
+        entry = last_entry(site)
+        for attestor in attestors:
+            site.drec("verification", "attest", entry, "--from", file, *attestor)
+        site.drec("verification", "issue", entry, *owner)
+
+    issue("2025-05")
+    late = start_from_snapshot(site)
+    issue("2025-06")
+    processes.poll(late.said, late.is_ready)
+    site.network.await_same_head([site.node, late])
+    series = f"DREC{project[1:]}-2025"
+    for serials in "1..40", "40..41":
+        assert json.loads(late.get(f"/v1/proofs/{series}-{serials}")[1]).get("code") == "notHeld", serials
+    proof = pathlib.Path(site.folder, "later.json")
+    proof.write_bytes(late.get(f"/v1/proofs/{series}-41..80")[1])
+    site.drec("verify", proof, "--genesis", f"{site.network.directory}/genesis.json")
+    assert history_header(late, f"/v1/eacs/{series}-41")
+    site.network.close()
