@@ -108,6 +108,12 @@ struct CounterTests {
         #expect(try TestFiles.wattHours(text) == 300 + afternoon.total)
     }
 
+    @Test("A winter's short day is a counter if its name says so")
+    func shortDay() throws {
+        let text = rows("Tagesertrag", from: newYear, [0, 2, 5, 8, 0, 16, 20, 21], step: 3_600)
+        #expect(try TestFiles.wattHours(text) == 21)
+    }
+
     @Test("A dip of a month's counter is no restart either")
     func monthlyDip() throws {
         let values = (20...31).map { $0 == 25 ? 0 : $0 * 10 } + (1...9).map { $0 * 10 }

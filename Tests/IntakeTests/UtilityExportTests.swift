@@ -84,6 +84,24 @@ struct UtilityExportTests {
             "Start,End,Time,Wh\n2026-01-01,2026-02-01,2026-01-02 08:00,5\n"
                 + "2026-01-01,2026-02-01,2026-01-02 09:00,4", "Site 2026-01-02:5 2026-01-02:4"
         ),
+        (
+            "Wh,Jan-26,Feb-26\nA,3,\nTotal Fitness,4,\nTotal Kenya,7,",
+            "A 2026-01-01:3; Total Fitness 2026-01-01:4"
+        ),
+        (
+            "Site,month,Type,Wh\nA,2026-01,Net,3\nB,2026-01,Import,1",
+            "A 2026-01-01:3; B 2026-01-01:1"
+        ),
+        ("month,Usage Wh,Gas (therms)\n2026-01,5,9", "Site 2026-01-01:5"),
+        (
+            "Date,Wh\n2026-01-31,5\n2026-02-28,6\n2026-03-14,2",
+            "Site 2026-01-01:5 2026-02-01:6 2026-03-01:2"
+        ),
+        (
+            "Tunnus,Unit,month,Määrä\n7000001,Wh,2026-01,5\n7000001,Wh,2026-02,4",
+            "Site 2026-01-01:5 2026-02-01:4"
+        ),
+        ("Period,Wh\n2026-01-02 08:00\u{A0}to 2026-01-02 09:00,5", "Site 2026-01-02:5"),
         ("Site,month,Wh\nGas Street,2026-01,5", "Gas Street 2026-01-01:5"),
         ("date,Wh\n2026-01-01,5\nDownloaded on 3 May 2026", "Site 2026-01-01:5"),
     ]
@@ -127,6 +145,17 @@ struct UtilityExportTests {
         #expect(result(text) { $0.unit = .kilowattHour }.contains("unit is GJ, not kWh"))
         let bare = text.replacing(" (GJ)", with: "")
         #expect(result(bare) { $0.convertedUnit = .gigajoule } == "Site 2026-01-01:1000000")
+    }
+
+    @Test("A net meter's exports count as 0, but few or mostly negative values are refused")
+    func netMeter() throws {
+        func day(exporting hours: Range<Int>) -> String {
+            "Time,Usage Wh"
+                + (0..<24).map { "\n2026-06-01 \($0):00,\(hours.contains($0) ? -9 : 5)" }.joined()
+        }
+        #expect(try read(day(exporting: 10..<16)).sites[0].rows.map(\.wattHours).reduce(0, +) == 90)
+        #expect(result(day(exporting: 10..<11)).contains("negative energy"))
+        #expect(result(day(exporting: 2..<22)).contains("negative energy"))
     }
 
     @Test("The skipped hour may have zeros, but energy in it asks for a fixed offset")

@@ -20,7 +20,7 @@ struct ColumnRelations {
     var runningSums: Set<Pair> = []
     /// The columns with nothing but zeros and blanks.
     private(set) var empty: Set<Int> = []
-    /// How often a rise agreed that is clearly above the rounding. Once can be chance.
+    /// How often a rise agreed exactly, or clearly above the rounding. Once can be chance.
     private var agreements: [Pair: Int] = [:]
 
     init(_ places: [Int], _ head: TableHead, device: Int?) throws(IntakeError) {
@@ -89,7 +89,8 @@ struct ColumnRelations {
                 sum.energy == cells[pair.source]?.energy
                 || before.energy == earlier[pair.source]?.energy
             if values.contains(where: { abs($0.energy - rise) <= max(rounding, $0.rounding) }) {
-                if rise > 4 * rounding { agreements[pair, default: 0] += 1 }
+                let isExact: Bool = rise > 0 && values.contains { $0.energy == rise }
+                if isExact || rise > 4 * rounding { agreements[pair, default: 0] += 1 }
             } else if !hasRestarted {
                 runningSums.remove(pair)
             }

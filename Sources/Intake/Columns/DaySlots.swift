@@ -97,7 +97,10 @@ struct DaySlots {
     ) -> [Range<Int>]? {
         let day: Int = Step.day.seconds
         var times: [Int] = headings.map(\.position)
-        if [0, day - 60, day - 1].contains(times.last) { times[times.count - 1] = day }
+        // Midnight is also written as 23:59, and as the "12 pm" that follows 11 pm.
+        if [0, day - 60, day - 1].contains(times.last) || times.suffix(2) == [82_800, 43_200] {
+            times[times.count - 1] = day
+        }
         // The hour that autumn repeats may have its columns twice.
         let distinct: [Int] = OrderedSet(times).elements
         guard distinct.count >= 6 else { return nil }

@@ -19,7 +19,7 @@ extension ReadColumns {
         device = try options.column(as: .device) ?? findDevice(head, among: names)
         findTexts(head, besides: taken.union([device]))
         try findEnergies(head, options, besides: taken.union([device]))
-        try refuseOtherUnits(head)
+        try settleUnits(head)
     }
 
     private func findDevice(_ head: TableHead, among free: [Int]) -> Int? {

@@ -11,8 +11,19 @@ extension ReadColumns {
         return ConvertedUnit.allCases.filter(used.contains)
     }
 
+    /// Takes a missing unit from the title.
+    ///
     /// Readings are never converted, so a column in another unit is refused by that unit's name.
-    mutating func refuseOtherUnits(_ head: TableHead) throws(IntakeError) {
+    mutating func settleUnits(_ head: TableHead) throws(IntakeError) {
+        if !hasUnit, let title = head.unitTitle, let unit = title.unit {
+            for index in energies.indices
+            where !energies[index].hasUnit
+                && head.columns[energies[index].column].name.otherUnit == nil
+                && head.unitColumn == nil
+            {
+                energies[index].unit = unit
+            }
+        }
         for energy in energies where energy.unit == nil && energy.device == nil && unit == nil {
             var stated: String? = head.columns[energy.column].name.otherUnit
             if stated == nil, let place = head.unitColumn {
@@ -55,5 +66,29 @@ extension TableHead {
                     && column.texts.contains { test(ColumnName([$0])) }
             }
         }.first
+    }
+
+    /// The one unit that the preamble states for the rows, and not for a figure of its own.
+    var unitTitle: ColumnName? {
+        var found: [ColumnName] = []
+        for (index, title) in titles.enumerated() {
+            let hasFigure: Bool = title.fields.contains { TableHead.isNumber($0.trimmed) }
+            for place in title.fields.indices.prefix(30) {
+                let cell: ColumnName = ColumnName([title.text(place)])
+                let above: String = index > 0 ? titles[index - 1].text(place) : ""
+                let isLabelled: Bool = ColumnName([title.text(place - 1), above, cell.text])
+                    .has(ColumnName.unit)
+                let isAlone: Bool = cell.terms.count == 1 && cell.text.count > 1
+                let isCaption: Bool =
+                    !hasFigure && cell.statesUnit
+                    && (["(", "[", " in "].contains(where: cell.folded.contains) || isAlone)
+                    && !cell.has(ColumnName.event) && !cell.isTotal
+                    && !cell.folded.contains(/[0-9] ?[kmg]?w/)
+                if isCaption || isLabelled && (cell.statesUnit || cell.unreadUnit != nil) {
+                    found.append(cell)
+                }
+            }
+        }
+        return Set(found.map { $0.unit?.symbol ?? $0.otherUnit }).count == 1 ? found.first : nil
     }
 }

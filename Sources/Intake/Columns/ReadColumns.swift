@@ -77,6 +77,8 @@ struct ReadColumns: Sendable {
     var rowUnits: [String: Energy] = [:]
     /// Consumption only: the column that tells the meters of a site apart.
     var meter: Int?
+    /// Consumption only: the number of negative values, if they are exports that count as 0.
+    var nettedValues = 0
 
     var hasUnit: Bool { unit != nil || energies.allSatisfy(\.hasUnit) }
 

@@ -41,9 +41,10 @@ extension ColumnName {
     /// Whether it names a part of one site's consumption.
     var isTariff: Bool { has(Self.tariff) }
 
-    /// Gas, heat or water. A heat pump runs on electricity.
+    /// Gas, heat, water, or Portfolio Manager's sum of all fuels. A heat pump runs on electricity.
     var isOtherCarrier: Bool {
-        Vocabulary.otherCarrier.matches(self) && !Vocabulary.electricity.matches(self)
+        (Vocabulary.otherCarrier.matches(self) || folded.contains("site energy use"))
+            && !Vocabulary.electricity.matches(self)
             && !has(["pump", "pumps", "heater", "pompe", "bomba", "street", "road", "station"])
     }
 
@@ -96,13 +97,13 @@ extension ColumnName {
             !isOutflow, !isOtherCarrier
         else { return false }
         return Vocabulary.consumption.matches(self) || Vocabulary.purchase.matches(self)
-            || folded.contains("1.8.") || hasCode(["a+", "p+", "+a"], obis: "1")
+            || folded.contains("1.8.") || hasCode(["a+", "p+", "+a", "ae_kwh"], obis: "1")
             || has(["from"]) && Vocabulary.grid.matches(self)
     }
 
     /// The header without its unit, if it can be the name of a site.
     var siteName: String? {
-        guard !isTariff, !isTotal,
+        guard !isTariff, !isTotal, !folded.contains(/[0-9](?::[0-9]| ?[ap]m\b)/),
             hasUnknownWords && !isConsumption || has(Self.site.union(Self.device))
                 || !numbered.isEmpty && !hasGridRegister
                 || ColumnName(terms.filter { !ColumnName([$0]).isConsumption }).hasUnknownWords

@@ -7,7 +7,9 @@ extension ConsumptionColumns {
         let name: ColumnName
         let meaning: ColumnMeaning
 
-        var isNamed: Bool { [.consumption, .grid].contains(meaning) && name.isConsumption }
+        var isNamed: Bool {
+            [.consumption, .grid, .energy, .unknown].contains(meaning) && name.isConsumption
+        }
 
         /// A site may well be called "House 4".
         var isNeutral: Bool {
@@ -67,7 +69,11 @@ extension ConsumptionColumns {
     }
 
     private func candidates(in head: TableHead, among free: [Int]) -> [Candidate] {
-        free.compactMap { place in
+        let hasPowerRows: Bool =
+            read.unit.map {
+                head.columns[$0].texts.allSatisfy { ConvertedUnit($0)?.isPower == true }
+            } == true
+        return free.compactMap { place in
             let column = head.columns[place]
             let hasUnit = column.energyUnit != nil || column.name.statesUnit
             // A site's column may be blank in all of the first rows.
@@ -76,27 +82,37 @@ extension ConsumptionColumns {
                 !CalendarColumns.years.contains(column.name.folded),
                 !CalendarColumns.months.contains(column.name.folded)
             else { return nil }
-            return Self.candidate(place, column)
+            let isPower = Vocabulary.power.matches(column.name) || column.name.has(["demand"])
+            return Self.candidate(place, column, isInWatts: isPower && hasPowerRows)
         }
     }
 
-    private static func candidate(_ place: Int, _ column: TableHead.Column) -> Candidate {
+    private static func candidate(_ place: Int, _ column: TableHead.Column, isInWatts: Bool = false)
+        -> Candidate
+    {
         let name: ColumnName = column.name
         let energy = ReadColumns.Energy(
             column: place, unit: column.energyUnit, conversion: name.convertedUnit)
-        var meaning: ColumnMeaning = name.meaning(hasEnergyUnit: energy.hasUnit)
-        let isPower: Bool = energy.conversion?.isPower == true
+        var meaning: ColumnMeaning = name.meaning(hasEnergyUnit: energy.hasUnit || isInWatts)
+        let isPower: Bool = energy.conversion?.isPower == true || isInWatts
         if name.isOtherCarrier {
             meaning = Vocabulary.heat.matches(name) ? .heat : .otherSource
         } else if name.isNoElectricity {
             meaning = meaning == .reactive ? .reactive : .noEnergy
+        } else if !energy.hasUnit, meaning == .unknown, column.repeats > 0,
+            column.texts.allSatisfy({ $0.count >= 7 && $0.allSatisfy(\.isNumber) })
+        {
+            // A meter's number, under a name in any language.
+            meaning = .noEnergy
         } else if name.isOutflow, [.energy, .unknown].contains(meaning) {
             meaning = .grid
         } else if isPower, name.has(ColumnName.event) || Vocabulary.rating.matches(name) {
             meaning = .power
         } else if isPower, meaning == .plan, name.has(["average", "avg", "mean"]) {
             meaning = name.isOutflow ? .generation : .energy
-        } else if !energy.hasUnit, name.has(ColumnName.supplyPoint.union(ColumnName.detail)) {
+        } else if !energy.hasUnit, !isInWatts,
+            name.has(ColumnName.supplyPoint.union(ColumnName.detail))
+        {
             meaning = Vocabulary.plainConsumption.matches(name) ? meaning : .noEnergy
         }
         return Candidate(energy: energy, name: name, meaning: meaning)
@@ -107,7 +123,8 @@ extension ConsumptionColumns {
         -> [Candidate]
     {
         var energies = all.filter { ![.power, .noEnergy, .reactive].contains($0.meaning) }
-        // Beside gas, "Energy" may be the sum of both.
+        energies.removeAll { $0.name.unreadUnit != nil }
+        // Beside gas in a unit of energy, "Energy" may be the sum of both.
         if energies.contains(where: \.name.isOtherCarrier) {
             energies.removeAll {
                 $0.name.isOtherCarrier || !Vocabulary.electricity.matches($0.name)

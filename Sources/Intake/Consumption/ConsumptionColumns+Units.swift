@@ -15,7 +15,13 @@ extension ConsumptionColumns {
 
     /// Gives each column of energy the unit of its header, or else that of the preamble.
     mutating func assignUnits(_ head: TableHead) throws(IntakeError) {
-        let title: ColumnName? = read.unit == nil ? Self.unitTitle(in: head.titles) : nil
+        // Of several columns of units, each belongs to the values before it.
+        if read.unit != nil, let last = read.energies.last?.column, last + 1 < head.columns.count,
+            read.names[last + 1] == read.name(read.unit)
+        {
+            read.unit = last + 1
+        }
+        let title: ColumnName? = read.unit == nil ? head.unitTitle : nil
         for index in read.energies.indices where read.energies[index].unit == nil {
             let energy: ReadColumns.Energy = read.energies[index]
             let own: ColumnName = slotName ?? head.columns[energy.column].name
@@ -35,7 +41,9 @@ extension ConsumptionColumns {
     }
 
     /// Leaves out the rows of other flows, and notes the units of the remaining ones.
-    mutating func readLabels(_ table: TableFile, _ options: ReadOptions) throws(IntakeError) {
+    mutating func readLabels(_ table: TableFile, _ head: TableHead, _ options: ReadOptions)
+        throws(IntakeError)
+    {
         var found: RowLabels = try RowLabels(table, self)
         // Each round reads the whole file.
         while read.excluded.count < 4, let exclusion = found.exclusion,
@@ -45,6 +53,12 @@ extension ConsumptionColumns {
             found = try RowLabels(table, self)
         }
         try found.check()
+        // A day's or a month's net figure hides what was consumed.
+        if let start = read.start, !read.isSum,
+            start.clock != nil || head.columns[start.column].hasTimeOfDay || slotName != nil
+        {
+            read.nettedValues = found.nettedValues
+        }
         if let place = read.unit {
             for text in found.texts[place, default: []] {
                 let label: ColumnName = ColumnName([text])
@@ -57,28 +71,5 @@ extension ConsumptionColumns {
         for index in read.energies.indices where !read.energies[index].hasUnit {
             read.energies[index].conversion = options.convertedUnit
         }
-    }
-
-    /// The one unit that the preamble states for the rows, and not for a figure of its own.
-    private static func unitTitle(in titles: [TableRecord]) -> ColumnName? {
-        var found: [ColumnName] = []
-        for (index, title) in titles.enumerated() {
-            let hasFigure: Bool = title.fields.contains { TableHead.isNumber($0.trimmed) }
-            for place in title.fields.indices.prefix(30) {
-                let cell: ColumnName = ColumnName([title.text(place)])
-                let above: String = index > 0 ? titles[index - 1].text(place) : ""
-                let isLabelled: Bool = ColumnName([title.text(place - 1), above, cell.text])
-                    .has(ColumnName.unit)
-                let isAlone: Bool = cell.terms.count == 1 && cell.text.count > 1
-                let isCaption: Bool =
-                    !hasFigure && cell.statesUnit
-                    && (["(", "[", " in "].contains(where: cell.folded.contains) || isAlone)
-                    && !cell.has(ColumnName.event) && !cell.isTotal
-                if isCaption || isLabelled && (cell.statesUnit || cell.unreadUnit != nil) {
-                    found.append(cell)
-                }
-            }
-        }
-        return Set(found.map { $0.unit?.symbol ?? $0.otherUnit }).count == 1 ? found.first : nil
     }
 }

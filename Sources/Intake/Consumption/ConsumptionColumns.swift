@@ -62,7 +62,7 @@ struct ConsumptionColumns {
         try assignUnits(head)
         findLabels(head, among: rest)
         try checkTitles(above)
-        try readLabels(table, options)
+        try readLabels(table, head, options)
         guard read.device == nil, read.energies.allSatisfy({ $0.device == nil }) else { return }
         if let country, options.deviceExternalID == nil {
             read.device = country

@@ -114,6 +114,12 @@ extension ReadFile {
             let labels = PhraseValue.quoted(columns.excluded.values.joined().sorted())
             notes.append(Phrase("Rows of {labels} are left out.", ["labels": labels]))
         }
+        if columns.nettedValues > 0 {
+            notes.append(
+                Phrase(
+                    "{values} negative values are read as exports, and count as 0.",
+                    ["values": columns.nettedValues]))
+        }
         if let name = columns.name(columns.meter) {
             notes.append(
                 Phrase("Each meter in “{column}” counts as a site.", ["column": name.cell]))

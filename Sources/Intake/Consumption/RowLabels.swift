@@ -4,7 +4,7 @@ import Localization
 struct RowLabels {
     private enum Flow {
         case consumption
-        /// Consumption only if the file has nothing better: a net figure, or power.
+        /// Consumption only if its site has nothing better: a net figure, or power.
         case secondary
         case other
         case unknown
@@ -16,23 +16,36 @@ struct RowLabels {
     private let columns: ConsumptionColumns
     /// By column, of the rows that are read.
     private(set) var texts: [Int: Set<String>] = [:]
+    private var values: Int = 0
+    private var negativeValues: Int = 0
+    /// The sites that have rows with each of those texts.
+    private var sites: [String: Set<String>] = [:]
 
     /// - Throws: also if the file has too many values, before any of them is parsed.
     init(_ table: TableFile, _ columns: ConsumptionColumns) throws(IntakeError) {
         self.columns = columns
         let reader: RowReader = RowReader(table, columns.read, ReadOptions())
-        var values: Int = 0
         try table.forEachRecord(below: columns.read.headerLine) { record in
             guard reader.isChosen(record), !reader.isRemark(record) else { return true }
             for place in columns.labels where texts[place, default: []].count < Self.textLimit {
                 texts[place, default: []].insert(record.text(place))
+                sites[record.text(place), default: []].insert(record.text(columns.read.device))
             }
             values += columns.read.isSum ? 1 : columns.read.energies.count
+            negativeValues += columns.read.energies.count {
+                RowReader.isNegative(record.text($0.column))
+            }
             return values <= ConsumptionFile.rowLimit
         }
         guard values <= ConsumptionFile.rowLimit else {
             throw .tooManyRows(table.name, limit: ConsumptionFile.rowLimit)
         }
+    }
+
+    /// The number of negative values, if the meter nets exports. A few negative values are faults,
+    /// and a majority means that the file uses the other sign.
+    var nettedValues: Int {
+        negativeValues >= 5 && negativeValues * 2 < values ? negativeValues : 0
     }
 
     /// The rows to leave out, by the first column whose labels are all understood.
@@ -42,7 +55,12 @@ struct RowLabels {
             guard !flows.values.contains(.unknown), flows.count < Self.textLimit,
                 let best = [Flow.consumption, .secondary].first(where: flows.values.contains)
             else { continue }
-            let others: Set<String> = Set(flows.filter { $0.value != best }.keys)
+            let served: Set<String> = Set(
+                flows.filter { $0.value == best }.keys.flatMap { sites[$0, default: []] })
+            let others: Set<String> = Set(
+                flows.filter { text, flow in
+                    flow == .other || flow != best && sites[text, default: []].isSubset(of: served)
+                }.keys)
             if !others.isEmpty { return (place, others) }
         }
         return nil
@@ -89,7 +107,7 @@ struct RowLabels {
     private static func flow(of label: ColumnName) -> Flow {
         if label.isNoElectricity || label.isOutflow || label.folded == "counter" { return .other }
         if label.has(["forecast", "budget", "target"]) { return .other }
-        if label.has(["net", "demand", "total"]) || label.convertedUnit?.isPower == true {
+        if label.has(["net", "demand"]) || label.convertedUnit?.isPower == true {
             return .secondary
         }
         if label.isConsumption { return .consumption }

@@ -51,7 +51,11 @@ struct SiteFacts {
     /// - Parameter isPlain: whether the row has the energy of one site and period.
     private mutating func add(_ record: TableRecord, isPlain: Bool) throws(RowProblem) {
         if let header = columns.header {
-            try record.checkSurplus(columns: header.fields.count)
+            // Some exports keep a cell without a header for the hour that autumn adds.
+            let isPadded =
+                columns.slotName != nil
+                && record.fields.dropFirst(header.fields.count).joined().allSatisfy("0. ".contains)
+            if !isPadded { try record.checkSurplus(columns: header.fields.count) }
             if record.fields.count <= columns.read.energies[0].column {
                 try record.check(columns: header.fields.count)
             }

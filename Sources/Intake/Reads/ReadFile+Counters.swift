@@ -15,6 +15,11 @@ extension ReadFile {
             guard let step = survey.spacing.common else { continue }
             if isLifetime, survey.shape.isSteady, survey.shape.rises > 0 {
                 votes[.counter, default: 0] += survey.rows
+            } else if isOfDay, !columns.isConsumption, step.seconds < SeriesShape.longRow,
+                survey.shape.mostlyRises, survey.shape.kind(step: step) == .energy
+            {
+                // A winter's day is too short to tell by the length of the climb.
+                votes[.counterOfDay, default: 0] += survey.rows
             } else if let kind = survey.shape.kind(step: step),
                 kind != .energy || !mayBeCounter(survey.shape, step, isReading: isReading)
             {

@@ -62,13 +62,18 @@ extension ReadFile {
     private func closedPeriod(_ longest: SeriesSurvey) -> Step? {
         let name: ColumnName = ColumnName([columns.name(columns.start?.column)].compactMap(\.self))
         var step: Step? = longest.spacing.shortest
+        if let months = longest.spacing.shortestMonths { step = months }
         if step == nil, name.has(CalendarColumns.months) { step = .months(1) }
         if let seconds = reader.options.intervalSeconds { step = .seconds(Int(seconds)) }
         guard let step else { return nil }
         let month: Int = Step.months(1).seconds
         guard step.seconds < Spacing.shortestBill else {
-            guard series.values.allSatisfy(\.edges.areMonthEnds) else { return nil }
-            return .months((step.seconds + month / 2) / month)
+            guard longest.edges.monthEnds >= min(2, longest.rows),
+                series.values.allSatisfy(\.edges.areMonthEnds)
+            else { return nil }
+            let months: Int = (step.seconds + month / 2) / month
+            let areComplete: Bool = series.values.allSatisfy { $0.edges.monthEnds == $0.rows }
+            return months == 1 || areComplete ? .months(months) : nil
         }
         let isLastDay: Bool =
             columns.isNamedEnd && longest.edges.areDates && !longest.spacing.isLikeBills
@@ -89,10 +94,14 @@ extension ReadFile {
 struct TimeEdges: Sendable {
     private(set) var areDates: Bool = true
     private(set) var areMonthStarts: Bool = true
-    private(set) var areMonthEnds: Bool = true
+    private(set) var monthEnds: Int = 0
+    /// The earliest time that does not end a month.
+    private var firstOther: Int = .max
     private var first: Int = .max
     private var last: Int = 0
 
+    /// The latest row may be of a month that is not over.
+    var areMonthEnds: Bool { firstOther >= last }
     var firstClock: Int { first % Step.day.seconds }
     var lastClock: Int { last % Step.day.seconds }
 
@@ -107,6 +116,10 @@ struct TimeEdges: Sendable {
         // East of Greenwich, a month starts in the evening of UTC.
         let isEvening: Bool = time.offset == 0 && clock >= 36_000 && clock.isMultiple(of: 900)
         areMonthStarts = areMonthStarts && (day.day == 1 || isLastDay && isEvening)
-        areMonthEnds = areMonthEnds && isLastDay && (clock == 0 || clock >= 86_340)
+        if isLastDay, clock == 0 || clock >= 86_340 {
+            monthEnds += 1
+        } else {
+            firstOther = min(firstOther, time.wallSeconds)
+        }
     }
 }

@@ -141,6 +141,14 @@ package struct ReadRows {
                 && file.series.quirks(of: value.device)?.beginsAsleep == true
             return isAsleep && counters[value.device] == nil ? nil : read
         }
+        return try stamped(value, record)
+    }
+
+    /// A row with one time.
+    private mutating func stamped(
+        _ value: RowReader.Value, _ record: TableRecord
+    ) throws(RowProblem) -> ReadRecord? {
+        let columns = file.columns
         guard let stamp = value.start else {
             throw file.reader.problem(columns.start?.column, record, ValueProblem.noTime)
         }
@@ -156,7 +164,9 @@ package struct ReadRows {
             case .seconds(let seconds): seconds.isMultiple(of: Int(Timestamp.secondsPerDay))
             }
         let shifted: Timestamp
-        if stamp.offset == nil, isCalendar {
+        if let end = value.end {
+            shifted = try self.moment(end, columns.start, value, record)
+        } else if stamp.offset == nil, isCalendar {
             other.wallSeconds = step.shift(stamp.wallSeconds, isBack: isEnd)
             shifted = try self.moment(other, columns.start, value, record)
         } else {

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Reads the times of a row.
 extension RowReader {
     /// The times of one value, on the clock of the file.
@@ -26,7 +28,13 @@ extension RowReader {
                 columns.isConsumption ? last.wallSecondsAfter : last.wallSeconds + 86_400
         }
         if let closedPeriod, let last = times.start {
-            let next: Int = (last.dayNumber + 1) * Step.day.seconds
+            var next: Int = (last.dayNumber + 1) * Step.day.seconds
+            let day: CivilDay = LocalDay(number: last.dayNumber).date
+            let rest: Int = CivilDay.days(inMonth: day.month, of: day.year) - day.day
+            if case .months = closedPeriod, rest > 0 {
+                times.end = last.at(clock: Step.day.seconds)
+                next += rest * Step.day.seconds
+            }
             times.start?.wallSeconds = closedPeriod.shift(next, isBack: true)
         }
         return times

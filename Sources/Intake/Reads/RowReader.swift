@@ -130,6 +130,7 @@ struct RowReader: Sendable {
         if isNegated {
             text = text.withPlainDigits.hasPrefix("-") ? String(text.dropFirst()) : "-" + text
         }
+        if columns.nettedValues > 0, RowReader.isNegative(text) { text = "0" }
         // 12.5 kWh
         let unit: EnergyUnit = if let own { own } else { try unit(of: record, column) }
         var value = value
@@ -195,6 +196,10 @@ struct RowReader: Sendable {
     {
         columns.rowUnits.isEmpty
             ? column : columns.rowUnits[record.text(columns.unit), default: column]
+    }
+
+    static func isNegative(_ text: String) -> Bool {
+        text.utf8.first == UInt8(ascii: "-") && TableHead.isNumber(text)
     }
 
     static func withoutUnit(_ text: String) -> (String, EnergyUnit?) {

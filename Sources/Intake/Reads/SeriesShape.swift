@@ -119,6 +119,8 @@ struct SeriesShape: Sendable {
     /// Whether the values never fall.
     var isSteady: Bool { resets == 0 && falls == 0 }
 
+    var mostlyRises: Bool { rises >= 3 && falls * 3 <= rises && resets * 2 <= rises }
+
     var isOneDayFromNearZero: Bool {
         rises > 0 && latest - earliest < Step.day.seconds && smallestAboveZero <= largest / 2
     }

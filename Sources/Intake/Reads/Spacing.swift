@@ -87,6 +87,14 @@ struct Spacing: Sendable {
     /// Whether at least half of the rows are about a month apart, or more.
     var isLikeBills: Bool { median.map { $0.seconds >= Spacing.shortestBill } == true }
 
+    /// The shortest distance of about a month or more, if the rows are like bills.
+    var shortestMonths: Step? {
+        guard isLikeBills else { return nil }
+        return runs.map(\.step).filter { $0.seconds >= Spacing.shortestBill }.min {
+            $0.seconds < $1.seconds
+        }
+    }
+
     private var median: Step? {
         var rest = runs.reduce(0) { $0 + $1.count } / 2
         for run in runs.sorted(by: { $0.step.seconds < $1.step.seconds }) {
@@ -133,7 +141,12 @@ struct Spacing: Sendable {
     ///
     /// - Parameter isStrict: whether a few equal holes must not pass for longer windows.
     func lengths(isStrict: Bool = false) -> Lengths? {
-        guard let common else { return nil }
+        guard var common else { return nil }
+        if self.steps.isEmpty, common.seconds < Spacing.shortestBill, runs.count > 2,
+            common.seconds > Step.day.seconds, let shortestMonths
+        {
+            common = shortestMonths
+        }
         let steps = isStrict ? Set(runs.filter { $0.count >= 6 }.map(\.step)) : steps
         let shortestStep = steps.min { $0.seconds < $1.seconds }
         let known = runs.filter {

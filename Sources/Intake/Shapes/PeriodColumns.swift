@@ -15,6 +15,8 @@ struct PeriodColumns: TableShape {
     private var names: [String] = []
     private let yearColumn: Int?
     private var year: String = ""
+    /// The sums of the first period's values: of all rows, and since the last subtotal.
+    private var sums: [UInt128] = [0, 0]
     private(set) var notes: [Phrase] = []
 
     /// Nil for any other table.
@@ -53,14 +55,14 @@ struct PeriodColumns: TableShape {
         }
     }
 
-    func rewrite(_ record: TableRecord) throws(RowProblem) -> [TableRecord] {
+    mutating func rewrite(_ record: TableRecord) throws(RowProblem) -> [TableRecord] {
         guard record.line >= header.line else { return [record] }
         guard record.line > header.line else {
             return [TableRecord(line: record.line, fields: names)]
         }
         try record.checkSurplus(columns: header.fields.count)
         let cells: [String] = kept.map(record.text)
-        guard !record.isEmpty, !(cells + [record.text(0)]).contains(where: Self.isSummary) else {
+        guard !record.isEmpty, !isSummary(record, labels: cells + [record.text(0)]) else {
             return []
         }
         let year: String = yearColumn == nil ? year : record.text(yearColumn)
@@ -74,10 +76,23 @@ struct PeriodColumns: TableShape {
         return records
     }
 
-    private static func isSummary(_ cell: String) -> Bool {
-        let first: String = String(cell.lowercased().prefix(while: \.isLetter))
-        return RowReader.totals.contains(first) || RowReader.totals.contains(cell.lowercased())
-            || ["subtotal", "average"].contains(first)
+    /// "Total Kenya" is a sum if its value is one, but "Total Fitness" can be a site.
+    private mutating func isSummary(_ record: TableRecord, labels: [String]) -> Bool {
+        let text: String = record.text(periods.values[0].values.min())
+        let value: UInt128 = (try? DecimalText(text, .known(.point)))?.rounded(places: 3) ?? 0
+        let isSum: Bool = sums.contains { $0 > 0 && max($0, value) - min($0, value) <= $0 / 100 }
+        let words: Set<String> = RowReader.totals.union(["subtotal", "grand", "average"])
+        for label in labels {
+            let terms: [String] = label.lowercased().split { !$0.isLetter }.map(String.init)
+            let rest: [String] = terms.filter { !words.contains($0) }
+            guard rest.count < terms.count, isSum || !ColumnName(rest).hasUnknownWords else {
+                continue
+            }
+            sums[1] = 0
+            return true
+        }
+        sums = sums.map { $0 &+ value }
+        return false
     }
 
     /// A preamble also has dates side by side, but the rows below it have their own.

@@ -13,6 +13,7 @@ struct PeriodText {
     init?(_ text: String) {
         guard (9...80).contains(text.utf8.count), text.utf8.count(where: DecimalText.isDigit) >= 6
         else { return nil }
+        let text = text.utf8.contains(0xA0) ? text.replacing("\u{A0}", with: " ") : text
         for mark in PeriodText.marks {
             for range in text.ranges(of: mark).prefix(6).reversed() {
                 let start = String(text[..<range.lowerBound]).trimmed
