@@ -47,9 +47,10 @@ struct SaleCommand: AsyncParsableCommand {
         @Argument(help: ArgumentHelp(RequestField.sale.help)) var sale: LogIndex
 
         func run() async throws {
-            let report: CanonicalJSON = .object(
-                try await signing.withBusiness { try await $0.report(sale) })
-            signing.node.answer(report, or: report.withDecimalAmounts().outline())
+            let report: [String: CanonicalJSON] = try await signing.withBusiness {
+                try await $0.report(sale, withDecimals: !signing.node.json)
+            }
+            signing.node.display(.object(report))
         }
     }
 

@@ -7,14 +7,21 @@ import Wire
 /// Sales as programs read them.
 extension Business {
     /// A deal with its documents, its account and its warnings.
-    package func report(_ number: LogIndex) async throws -> [String: CanonicalJSON] {
+    ///
+    /// - Parameter withDecimals: false for the documents' fields as they are stored.
+    package func report(_ number: LogIndex, withDecimals: Bool = false) async throws -> [String:
+        CanonicalJSON]
+    {
         let deal: Deal = try await deal(number)
         let found: [Phrase] = try await warnings(
             about: deal, seller: client.find(.account(deal.seller)), deliveries(of: deal)
         ).sentences
         var report: [String: CanonicalJSON] = deal.summary
         report["warnings"] = .array(found.map { .string($0.description) })
-        report["documents"] = deal.thread.json
+        report["documents"] = .array(
+            deal.thread.documents.map {
+                withDecimals ? $0.jsonWithDecimals(in: deal.terms?.currency) : $0.json
+            })
         report["payment"] = deal.payment(at: now).map { .string($0.rawValue) } ?? .null
         report["invoices"] = .array(deal.invoices.map(\.json))
         report["deposits"] = .array(deal.account.deposits.map(\.json))
