@@ -43,7 +43,7 @@ struct DocumentCommand: AsyncParsableCommand {
                         try NewFile.write(file.bytes, to: "\(save)/\(index + 1)-\(file.safeName)")
                     }
                 }
-                signing.node.display(opened.json)
+                signing.node.answer(opened.json, or: opened.jsonWithDecimals(in: nil).outline())
             }
         }
     }
