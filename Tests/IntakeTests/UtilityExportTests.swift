@@ -102,6 +102,14 @@ struct UtilityExportTests {
             "Site 2026-01-01:5 2026-02-01:4"
         ),
         ("Period,Wh\n2026-01-02 08:00\u{A0}to 2026-01-02 09:00,5", "Site 2026-01-02:5"),
+        (
+            "100,NEM13\n250,N7,11,1,11,,9,E,1,20260105120000,A,,,6,20260405120000,A,,,5,Wh",
+            "N7 11 2026-01-05:5"
+        ),
+        (
+            "Time,Wh\n2026-01-02 08:00,5\n2026-01-02 08:14:59.999,4\n2026-01-02 08:30,6",
+            "Site 2026-01-02:5 2026-01-02:4 2026-01-02:6"
+        ),
         ("Site,month,Wh\nGas Street,2026-01,5", "Gas Street 2026-01-01:5"),
         ("date,Wh\n2026-01-01,5\nDownloaded on 3 May 2026", "Site 2026-01-01:5"),
     ]
@@ -167,6 +175,9 @@ struct UtilityExportTests {
         let error = #expect(throws: IntakeError.self) { try read(full, zone: "Europe/London") }
         #expect(error?.problem.answers.map(\.choice) == [.timeZone])
         #expect(try read(full).sites[0].rows.count == 48)
+        let late = "Date,From,To,Wh\n2026-03-29,01:00,01:59,5\n2026-03-29,03:00,03:59,6"
+        let starts = try read(late, zone: "Europe/London").sites[0].rows.map(\.start.description)
+        #expect(starts == ["2026-03-29T01:00:00Z", "2026-03-29T02:00:00Z"])
     }
 
     @Test("A damaged export is refused, or its rows ascend without overlap")

@@ -90,6 +90,12 @@ struct ColumnName {
         var words: [String] = []
         var word = ""
         var wasLower = false
+        var text = text
+        if !text.utf8.allSatisfy({ $0 < 0x80 }) {
+            for unit in ["кВт·ч", "кВт*ч", "кВтч", "קוט\"ש", "千瓦时"] {
+                text.replace(unit, with: " kWh")
+            }
+        }
         for character in text.replacing("kWh", with: " Kwh ").replacing("MWh", with: " Mwh ")
             .replacing("kVA", with: " Kva").replacing("kW", with: " Kw ").replacing(
                 "%", with: " percent ")

@@ -41,7 +41,7 @@ struct Vocabulary {
         words: "usage",
         stems: """
             consum consomm verbrauch verbruik forbruk forbrug zuzyc tuketim lastgang 用电 消費 使用量
-            потреблен
+            потреблен kulutus spotreb tarbitud tarbimine צריכה
             """)
     static let plainExchange = Vocabulary(
         words: "feedin bezug",
@@ -135,7 +135,7 @@ struct Vocabulary {
         stems: "kosten preis precio")
     /// Energy that leaves a site.
     static let outflow = Vocabulary(
-        words: "received returned surplus excess sold feed feedin oddana tuotanto vyroba",
+        words: "received returned surplus excess sold feed feedin oddana oddanie tuotanto vyroba",
         stems: """
             export inject inyec injet einspeis eingespeist immiss immess teruglever teruggeleverd
             uberschuss exceden vertid produksjon

@@ -53,6 +53,7 @@ extension ConsumptionColumns {
             found = try RowLabels(table, self)
         }
         try found.check()
+        if found.areAllConsumption { isNamed = true }
         // A day's or a month's net figure hides what was consumed.
         if let start = read.start, !read.isSum,
             start.clock != nil || head.columns[start.column].hasTimeOfDay || slotName != nil

@@ -48,6 +48,13 @@ struct RowLabels {
         negativeValues >= 5 && negativeValues * 2 < values ? negativeValues : 0
     }
 
+    /// Whether a column calls every remaining row consumption.
+    var areAllConsumption: Bool {
+        texts.contains { place, labels in
+            place != columns.read.device && labels.allSatisfy { ColumnName([$0]).isConsumption }
+        }
+    }
+
     /// The rows to leave out, by the first column whose labels are all understood.
     var exclusion: (column: Int, texts: Set<String>)? {
         for place in columns.labels {

@@ -16,13 +16,15 @@ struct SiteRows {
 
     mutating func add(_ read: ReadRecord) {
         var end = read.end.rawValue
+        // A spreadsheet's 00:15 can come out as 00:14:59.999.
+        let start = read.start.map { $0.rawValue % 900 == 899 ? Timestamp($0.rawValue + 1) : $0 }
         // Utilities name a period's last minute or second: 23:59 or 23:59:59.
-        if read.start?.rawValue.isMultiple(of: 900) == true, [840, 899].contains(end % 900) {
+        if start?.rawValue.isMultiple(of: 900) == true, [840, 899].contains(end % 900) {
             end = min(end + 900 - end % 900, Timestamp.maximum.rawValue)
         }
         entries.append(
             Entry(
-                energy: read.nanoWattHours, line: read.line, end: Timestamp(end), start: read.start,
+                energy: read.nanoWattHours, line: read.line, end: Timestamp(end), start: start,
                 isCounter: read.kind == .aggregate))
     }
 

@@ -41,6 +41,7 @@ struct ClockChanges {
         if windows.count == 1 { own.isNewestFirst = row.wall < own.previous }
         own.previous = row.wall
         if own.isNewestFirst { windows.reverse() }
+        if !isZero, let late = Self.onEarlierClock(row, in: zone) { windows.append(late) }
         if let free = windows.first(where: { own.taken[$0.lowerBound] == nil }) {
             own.taken[free.lowerBound] = row.wall
             return free
@@ -54,6 +55,18 @@ struct ClockChanges {
                 energy at a time that the clocks of {zone} skip. If the file has no summer time, \
                 specify its fixed offset, such as UTC or +01:00.
                 """, ["zone": zone.name]), remedy: .set(.timeZone))
+    }
+
+    /// Some meters change their clock an hour late: in spring they have 02:00 and lack 03:00.
+    private static func onEarlierClock(_ row: Row, in zone: Zone) -> Range<Int>? {
+        let offset: Int = zone.offset(at: row.wall - 86_400)
+        let moment: Int = row.wall - offset
+        guard zone.offset(at: moment - 3_600) == offset else { return nil }
+        return switch row {
+        case .starting(_, let seconds): moment..<moment + seconds
+        case .ending(_, let seconds): moment - seconds..<moment
+        case .between(let from, let until): from < until ? moment..<until - offset : nil
+        }
     }
 
     private static func windows(of row: Row, in zone: Zone) -> [Range<Int>] {

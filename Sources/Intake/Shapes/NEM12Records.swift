@@ -2,7 +2,8 @@ import Localization
 import Primitives
 
 /// Australia's format for interval meters. A record `200` opens a channel of a connection, and each
-/// record `300` below it has one day's values.
+/// record `300` below it has one day's values. In its sibling NEM13, a record `250` has the energy
+/// between two readings of a plain meter.
 struct NEM12Records: TableShape {
     private struct Channel {
         let site: String
@@ -21,8 +22,11 @@ struct NEM12Records: TableShape {
     /// Nil for any other table. Retailers often leave out the opening record `100`.
     init?(_ head: [TableRecord], zone: Zone) {
         let records: [TableRecord] = head.prefix(3).filter { $0.text(0) != "100" }
-        guard records.prefix(2).map({ $0.text(0) }) == ["200", "300"], records[1].fields.count > 24
-        else { return nil }
+        let hasIntervals: Bool =
+            records.prefix(2).map { $0.text(0) } == ["200", "300"] && records[1].fields.count > 24
+        guard hasIntervals || head[0].text(0) == "100" && head[0].text(1) == "NEM13" else {
+            return nil
+        }
         offsetHours = zone.name == "Australia/Perth" ? 8 : 10
     }
 
@@ -36,10 +40,11 @@ struct NEM12Records: TableShape {
             case "200":
                 channel = nil
                 channel = try Self.channel(of: record)
-                defer { hasHeader = true }
-                return hasHeader ? [] : [TableRecord(line: record.line, fields: Self.header)]
+                return header(in: record)
+            case "100": return header(in: record)
+            case "250": return [try period(of: record)]
             case "300": return try intervals(of: record)
-            case "100", "400", "500", "900": return []
+            case "400", "500", "550", "900": return []
             case let other:
                 if record.isEmpty { return [] }
                 throw ValueProblem(other, isNotAmong: ["100", "200", "300", "400", "500", "900"])
@@ -47,6 +52,23 @@ struct NEM12Records: TableShape {
         } catch {
             throw RowProblem(line: record.line, message: error.message)
         }
+    }
+
+    private mutating func header(in record: TableRecord) -> [TableRecord] {
+        defer { hasHeader = true }
+        return hasHeader ? [] : [TableRecord(line: record.line, fields: Self.header)]
+    }
+
+    private func period(of record: TableRecord) throws(ValueProblem) -> TableRecord {
+        let times: [String] = try [9, 14].map { place throws(ValueProblem) in
+            let wall: Int = try WrittenTime(record.text(place)).wallSeconds
+            return try WrittenTime.timestamp(wall - offsetHours * 3_600).description
+        }
+        // The direction is that of the grid, which exports what a site imports.
+        let labels: [String] = [
+            "\(record.text(1)) \(record.text(4))", record.text(7) == "E" ? "Import" : "Export",
+        ]
+        return TableRecord(line: record.line, fields: labels + times + [18, 19].map(record.text))
     }
 
     private static func channel(of record: TableRecord) throws(ValueProblem) -> Channel {

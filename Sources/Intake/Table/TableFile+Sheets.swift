@@ -52,8 +52,10 @@ extension TableFile {
         guard let head = TableHead(Array(records.prefix(TableHead.limit))) else { return false }
         return head.columns.contains { $0.isMostly($0.times, of: head.rowCount) }
             && head.columns.contains {
-                $0.isMostly($0.numbers, of: head.rowCount) && $0.times < $0.numbers
-                    && $0.name.meaning(hasEnergyUnit: $0.name.statesUnit) != .noEnergy
+                // The values may start further down.
+                $0.name.statesUnit && $0.blanks == head.rowCount
+                    || $0.isMostly($0.numbers, of: head.rowCount) && $0.times < $0.numbers
+                        && $0.name.meaning(hasEnergyUnit: $0.name.statesUnit) != .noEnergy
             }
     }
 }

@@ -17,13 +17,13 @@ DEVICES = "client,externalId,latitude,longitude,countryCode,capacity,commissioni
 
 
 def vendor_file(device, days):
-    """Hourly rows in local time. Each day has 54 kWh of generation and 48 kWh of load."""
-    text, total = "Time,Site,PV Yield (kWh),Load (kWh),Total Yield (kWh)\n", 48_000
+    """Hourly rows in local time. Each day has 54 kWh of generation and 48 kWh of load. One string is listed too."""
+    text, total = "Time,Site,PV Yield (kWh),Load (kWh),Total Yield (kWh),PV1 (kWh)\n", 48_000
     for day in days:
         for hour in range(24):
             energy = 1.5 * max(0, 6 - abs(hour - 12))
             total += energy
-            text += f"{day}/06/2024 {hour:02}:00,{device},{energy},2,{total}\n"
+            text += f"{day}/06/2024 {hour:02}:00,{device},{energy},2,{total},{energy / 3}\n"
     return text
 
 
