@@ -21,7 +21,8 @@ struct CounterTests {
     @Test(
         "A short series that may be a counter is a question",
         arguments: [
-            ("Lectura", [900, 950]), ("Yield", [40, 390, 760]),
+            ("Lectura", [900, 950]), ("Total yield", [10, 25, 38, 0, 64, 75, 88]),
+            ("Index", [900, 0, 950]), ("Yield", [40, 390, 760]),
             ("Energy", [81_000, 81_020, 81_045]),
         ])
     func short(name: String, values: [Int]) throws {
@@ -95,7 +96,8 @@ struct CounterTests {
     @Test(
         "A day's counter has restarted only if it goes on from the lower value",
         arguments: [
-            ([0, 0, 0, 130, 139, 144], 144), ([0, 10, 25, 34, 38, 39], 72 + 39),
+            ([400, 115, 130, 139, 143, 144], 144), ([0, 0, 0, 130, 139, 144], 144),
+            ([0, 10, 25, 34, 38, 39], 72 + 39),
             ([95, 115, 144, 0, 0, 144], 144), ([95, 115, 144, 20, 144, 143], 144),
         ], [7, 19])
     func dips(afternoon: (values: [Int], total: Int), sunrise: Int) throws {

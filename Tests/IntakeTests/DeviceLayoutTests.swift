@@ -213,7 +213,9 @@ extension DeviceLayoutTests {
             ("Category", "Hydro", "doubt"), ("Technology", "Solar-diesel hybrid", "doubt"),
             ("Connection", "Grid-tied", "doubt"), ("Raccordé au réseau", "oui", "doubt"),
             ("Off-grid", "no", "doubt"), ("Unit", "Wp", "doubt"), ("Technology", "Mono-Si", "fine"),
-            ("Connection", "Off-grid", "fine"), ("Village", "Wind Hill", "fine"),
+            ("Connection", "Off-grid", "fine"), ("Country name", "Uganda", "doubt"),
+            ("Pays", "Kenya", "fine"), ("Status", "Planned", "doubt"),
+            ("Village", "Wind Hill", "fine"),
         ])
     func unreadColumns(name: String, cell: String, expected: String) throws {
         let text = """

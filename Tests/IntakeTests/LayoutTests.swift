@@ -143,7 +143,7 @@ struct LayoutTests {
     @Test(
         "The hour may be a number, a word or a row, or stand beside the full time",
         arguments: [
-            "Date,Hour ending,Yield\n2026-03-13,12,2\n2026-03-13,13,1",
+            "Date,Hour ending,Yield\n2026-03-13,12.0,2\n2026-03-13,13.0,1",
             "Date,Heure,Yield\n13/03/2026,11h00,2\n13/03/2026,12h00,1",
             "Time,Yield\n3/13/2026 11 AM,2\n3/13/2026 12 PM,1",
             "Date,Time,Yield\n2026-03-13 00:00,11:00,2\n2026-03-13 00:00,12:00,1",
@@ -162,6 +162,17 @@ struct LayoutTests {
         let last = try #require(try TestFiles.reads(text).last).get()
         #expect(last.start?.description == "2026-04-01T00:00:00Z")
         #expect(last.nanoWattHours.wattHours.rawValue == 1_021)
+    }
+
+    @Test("A day's last minute closes it, and evenings and bills are a question")
+    func closingTimes() throws {
+        let text = "Date,Yield (Wh)\n2025-12-30 23:59,5\n2025-12-31 23:59,4"
+        #expect(try windows(text) == ["12-30T00:00/12-31T00:00", "12-31T00:00/01-01T00:00"])
+        #expect(
+            try TestFiles.question(text.replacing("23:59", with: "19:00"))
+                == .startOrEnd(column: "Date"))
+        let bills = "Bill date,Yield (Wh)\n2025-12-01,5\n2026-01-01,4"
+        #expect(try TestFiles.question(bills) == .startOrEnd(column: "Bill date"))
     }
 
     @Test("Numbered devices of one day are devices, and a month's last day alone is a day")

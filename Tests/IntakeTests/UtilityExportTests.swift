@@ -110,6 +110,16 @@ struct UtilityExportTests {
             "Time,Wh\n2026-01-02 08:00,5\n2026-01-02 08:14:59.999,4\n2026-01-02 08:30,6",
             "Site 2026-01-02:5 2026-01-02:4 2026-01-02:6"
         ),
+        ("Date,Wh\n2025-12-30 23:59,5\n2025-12-31 23:59,4", "Site 2025-12-30:5 2025-12-31:4"),
+        ("Datum;Wh\nFreitag, 2.1.2026;5", "Site 2026-01-02:5"),
+        (
+            "Date,Delivered Wh\n2026-01-02,5\nDate,Received Wh\n2026-01-02,9\n"
+                + "Date,Delivered Wh\n2026-01-03,4", "Site 2026-01-02:5 2026-01-03:4"
+        ),
+        (
+            "Site,Date,From,To,Value,Unit\nA,2026-01-02,8:00,9:00,5,Wh\n"
+                + "B,2026-01-02,8:00,9:00,5,W", "A 2026-01-02:5"
+        ),
         ("Site,month,Wh\nGas Street,2026-01,5", "Gas Street 2026-01-01:5"),
         ("date,Wh\n2026-01-01,5\nDownloaded on 3 May 2026", "Site 2026-01-01:5"),
     ]
@@ -126,13 +136,15 @@ struct UtilityExportTests {
     }
 
     @Test(
-        "No option turns something else into electricity",
+        "No option turns another quantity or scale into kilowatt-hours",
         arguments: [
             "month,Gasverbrauch (kWh)\n2026-01,5", "month,District heating (MWh)\n2026-01,5",
             "month,Usage (therms)\n2026-01,5", "month,Usage cost\n2026-01,5",
             "month,Usage (kVArh)\n2026-01,5", "month,Usage (€)\n2026-01,5",
             "month,Usage,Units\n2026-01,5,ccf", "month,kWh,Service\n2026-01,5,Natural gas",
-            "month,Demand (kW)\n2026-01,5",
+            "month,Demand (kW)\n2026-01,5", "month,Usage (thousand kWh)\n2026-01,5",
+            "month,Usage [0.1 kWh]\n2026-01,5",
+            "date,Counter kWh,Multiplier\n2026-01-01,5,40\n2026-02-01,9,40",
         ])
     func otherQuantities(text: String) {
         for columns in [[], ["2"]] {

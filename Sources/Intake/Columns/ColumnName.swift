@@ -40,6 +40,12 @@ struct ColumnName {
     /// Whether a row's only time is called the end of its period.
     var marksEnd: Bool { has(["end", "ending", "ended", "ende", "fin", "bis", "hasta", "he"]) }
 
+    /// Whether it is the date of a bill, or of a meter reader's visit.
+    var isBillDate: Bool {
+        has(["bill", "billing", "invoice", "read", "facture", "factura"]) && has(["date", "fecha"])
+            || has(["rechnungsdatum", "ablesedatum"])
+    }
+
     func has(_ some: Set<String>) -> Bool { !words.isDisjoint(with: some) }
 
     // MARK: Words

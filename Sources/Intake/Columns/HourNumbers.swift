@@ -16,12 +16,19 @@ struct HourNumbers: Sendable {
     /// The highest number, by the text of the date.
     private var highest: [String: Int] = [:]
 
+    /// Data tools write whole numbers as `1.0`.
+    private static func number(_ text: String) -> Int? {
+        if let plain = Int(text) { return plain }
+        return (try? TypedValue.number(text)).flatMap { Int(exactly: $0) }
+    }
+
     static func isColumn(_ place: Int, in head: TableHead) -> Bool {
         let name: ColumnName = head.columns[place].name
-        guard name.words.isSubset(of: words.union(["day"])),
+        guard !name.statesUnit, name.meaningOfLabel == nil,
+            !ColumnName(Array(name.words.subtracting(words))).hasUnknownWords,
             name.has(hours.union(halfHours).union(["period", "periodo", "interval", "time"]))
         else { return false }
-        let numbers: [Int] = head.rows.compactMap { Int($0.text(place)) }
+        let numbers: [Int] = head.rows.compactMap { number($0.text(place)) }
         guard head.columns[place].isMostly(numbers.count, of: head.rowCount),
             numbers.allSatisfy({ (0...100).contains($0) })
         else { return false }
@@ -33,7 +40,7 @@ struct HourNumbers: Sendable {
         var lowest: Int = .max
         var highest: [String: Int] = [:]
         try file.forEachRecord { record in
-            guard let number = Int(record.text(place)), (0...100).contains(number),
+            guard let number = Self.number(record.text(place)), (0...100).contains(number),
                 highest.count < 100_000
             else { return true }
             let date: String = record.text(dates)
@@ -57,7 +64,7 @@ struct HourNumbers: Sendable {
         _ text: String, on day: WrittenTime, date: String, in zone: Zone
     ) throws(ValueProblem) -> WrittenTime {
         let length: Int = zone.seconds(of: day)
-        guard let number = Int(text), (0...90_000 / step).contains(number) else {
+        guard let number = Self.number(text), (0...90_000 / step).contains(number) else {
             throw WrittenTime.malformed(text)
         }
         // A day numbered up to 23 or 25 counts the hours that passed, not those on the clock.

@@ -35,8 +35,15 @@ extension ReadColumns {
         }
     }
 
-    /// - Throws: a question if the user specified a unit, and the file states another throughout.
+    /// - Throws: a question if the user specified a unit, and the file states another throughout;
+    ///   or if the unit has a scale.
     func checkUnit(_ options: ReadOptions, _ head: [TableRecord]) throws(IntakeError) {
+        for energy in energies where energy.slot == nil && !isOwn {
+            let stated: [String] = [names[energy.column], head[head.count - 1].text(unit)]
+            if let scaled = stated.lazy.compactMap({ ColumnName([$0]).scaledUnit }).first {
+                throw .question(.otherUnit(scaled, column: names[energy.column]))
+            }
+        }
         guard let specified = options.unit?.symbol ?? options.convertedUnit?.rawValue else {
             return
         }

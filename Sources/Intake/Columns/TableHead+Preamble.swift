@@ -31,7 +31,7 @@ extension TableHead {
 
     static func isWrittenTime(_ text: String) -> Bool { isTime(text) && !isNumber(text) }
 
-    private static func isHeader(_ record: TableRecord) -> Bool {
+    static func isHeader(_ record: TableRecord) -> Bool {
         let words: Set<String> = ColumnName.date.union(ColumnName.start)
             .union(CalendarColumns.months)
         return record.fields.count { !$0.trimmed.isEmpty } > 1

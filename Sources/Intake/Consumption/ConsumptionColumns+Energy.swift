@@ -164,7 +164,12 @@ extension ConsumptionColumns {
         let parts = energies.filter { !$0.name.isTotal }
         let totals = energies.filter { $0.name.isTotal && ($0.isNamed || $0.isNeutral) }
         let areTariffs = parts.allSatisfy { $0.name.isTariff && ($0.isNamed || $0.isNeutral) }
-        if let sites = sites(parts) {
+        // A constant without a unit is a code, whatever its name.
+        let hasCodes = parts.contains {
+            !$0.energy.hasUnit && head.rowCount > 3
+                && head.columns[$0.energy.column].texts.count == 1
+        }
+        if !hasCodes, let sites = sites(parts) {
             read.energies = sites
             isNamed = named.count >= sites.count
         } else if totals.count == 1, areTariffs {

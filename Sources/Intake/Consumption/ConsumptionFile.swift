@@ -52,8 +52,10 @@ package struct ConsumptionFile: Sendable {
                 $0.isNoElectricity || Vocabulary.plainPlan.matches($0) || $0.has(["plan"])
                     || $0.meaningOfLabel == .generation
             }
-            if table.shapes.isEmpty, let calendar = CalendarColumns(try table.head()) {
-                table.shapes = [calendar]
+            if table.shapes.isEmpty {
+                let head: [TableRecord] = try table.head()
+                if let sections = ExportSections(head) { table.shapes.append(sections) }
+                if let calendar = CalendarColumns(head) { table.shapes.append(calendar) }
             }
             var columns = try ConsumptionColumns(table, options)
             do throws(IntakeError) {

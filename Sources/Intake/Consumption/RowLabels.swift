@@ -4,8 +4,10 @@ import Localization
 struct RowLabels {
     private enum Flow {
         case consumption
-        /// Consumption only if its site has nothing better: a net figure, or power.
-        case secondary
+        /// Consumption only if its site has nothing better.
+        case net
+        /// Consumption only if the file has no energy: a meter's power may come as another site.
+        case power
         case other
         case unknown
     }
@@ -60,13 +62,13 @@ struct RowLabels {
         for place in columns.labels {
             let flows: [String: Flow] = flows(in: place)
             guard !flows.values.contains(.unknown), flows.count < Self.textLimit,
-                let best = [Flow.consumption, .secondary].first(where: flows.values.contains)
+                let best = [Flow.consumption, .net, .power].first(where: flows.values.contains)
             else { continue }
             let served: Set<String> = Set(
                 flows.filter { $0.value == best }.keys.flatMap { sites[$0, default: []] })
             let others: Set<String> = Set(
                 flows.filter { text, flow in
-                    flow == .other || flow != best && sites[text, default: []].isSubset(of: served)
+                    flow != best && (flow != .net || sites[text, default: []].isSubset(of: served))
                 }.keys)
             if !others.isEmpty { return (place, others) }
         }
@@ -114,9 +116,8 @@ struct RowLabels {
     private static func flow(of label: ColumnName) -> Flow {
         if label.isNoElectricity || label.isOutflow || label.folded == "counter" { return .other }
         if label.has(["forecast", "budget", "target"]) { return .other }
-        if label.has(["net", "demand"]) || label.convertedUnit?.isPower == true {
-            return .secondary
-        }
+        if label.has(["demand"]) || label.convertedUnit?.isPower == true { return .power }
+        if label.has(["net"]) { return .net }
         if label.isConsumption { return .consumption }
         if label.meaningOfLabel != nil || label.hasGridRegister { return .other }
         return label.statesUnit || Vocabulary.electricity.matches(label) ? .consumption : .unknown

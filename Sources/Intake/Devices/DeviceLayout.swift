@@ -201,7 +201,7 @@ package struct DeviceLayout: RowLayout {
         var doubts: [Phrase] = DeviceDoubts.doubts(
             details, latitude: text(.latitude, of: record), longitude: text(.longitude, of: record))
         for column in unread {
-            if let doubt = try column.doubt(in: record, grid: details.grid) { doubts.append(doubt) }
+            if let doubt = try column.doubt(in: record, about: details) { doubts.append(doubt) }
         }
         return doubts
     }

@@ -1,4 +1,5 @@
 import Localization
+import Primitives
 import Synchronization
 import Wire
 
@@ -14,6 +15,7 @@ final class UnreadColumn: Sendable {
     private let name: String
     private let isTechnology: Bool
     private let isUnit: Bool
+    private let isCountry: Bool
     /// What a "yes" in this column says, such as `Off-grid` or `Wind`.
     private let affirmed: ColumnName
     /// By cell, since a fleet repeats a few texts a million times.
@@ -23,7 +25,12 @@ final class UnreadColumn: Sendable {
     init?(_ text: String, at place: Int) {
         let name: ColumnName = ColumnName([text])
         isTechnology = Vocabulary.technology.matches(name)
-        guard !name.has(Self.freeText.subtracting(isTechnology ? ColumnName.name : [])) else {
+        // A panel's country of origin is another matter.
+        let isCountry: Bool = ["country", "countryname", "pays", "pais", "land"].contains(
+            name.folded.nameKey)
+        self.isCountry = isCountry
+        guard !name.has(Self.freeText.subtracting(isTechnology || isCountry ? ColumnName.name : []))
+        else {
             return nil
         }
         self.place = place
@@ -37,6 +44,8 @@ final class UnreadColumn: Sendable {
         case otherSource
         case connection(isOnGrid: Bool)
         case otherUnit
+        case country(String)
+        case notOperating
     }
 
     private func statement(in cell: String) -> Statement? {
@@ -53,6 +62,9 @@ final class UnreadColumn: Sendable {
     }
 
     private func read(_ cell: String) -> Statement? {
+        if isCountry { return Country.named(cell).map { .country($0.code.description) } }
+        let idle: Set<String> = ["planned", "underconstruction", "decommissioned", "cancelled"]
+        if affirmed.has(["status", "state"]), idle.contains(cell.nameKey) { return .notOperating }
         if let flag = try? TypedValue.flag(cell) {
             if let isOnGrid = Self.connection(affirmed) {
                 return .connection(isOnGrid: isOnGrid == flag)
@@ -68,7 +80,7 @@ final class UnreadColumn: Sendable {
 
     /// - Throws: if the device's technology is not solar. Other contradictions are doubts.
     func doubt(
-        in record: TableRecord, grid: ProtoGridConnection
+        in record: TableRecord, about details: ProtoDeviceDetails
     ) throws(RowProblem) -> Phrase? {
         let cell: String = record.text(place)
         guard let statement = statement(in: cell) else { return nil }
@@ -82,11 +94,15 @@ final class UnreadColumn: Sendable {
             return Phrase(
                 "The column “{column}” says “{text}”, but only solar electricity earns D-RECs.",
                 arguments)
+        case .country(details.country): return nil
+        case .country, .notOperating:
+            return Phrase(
+                "The column “{column}” says “{text}”, which contradicts the row.", arguments)
         case .otherUnit:
             return Phrase(
                 "The column “{column}” says “{text}”, but the capacity is read in kW.", arguments)
         case .connection(let isOnGrid):
-            guard isOnGrid != [.captive, .exportAllowed].contains(grid) else { return nil }
+            guard isOnGrid != [.captive, .exportAllowed].contains(details.grid) else { return nil }
             return Phrase(
                 """
                 The column “{column}” says “{text}”, but the column “gridInterconnection” does not \

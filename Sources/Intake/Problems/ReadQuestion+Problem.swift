@@ -126,8 +126,7 @@ extension ReadQuestion {
     }
 
     private static func bills(_ column: String) -> ImportProblem {
-        let name = ColumnName([column])
-        let isBill = Vocabulary.bill.matches(name) || name.has(["read", "reading", "invoice"])
+        let isBill = ColumnName([column]).isBillDate
         return ImportProblem(
             Phrase(
                 """

@@ -24,6 +24,12 @@ struct DayCounter {
     /// Whether the counter has only kept its value, or returned to it.
     func shows(_ value: UInt128) -> Bool { value == level }
 
+    /// Whether a value takes back much of the latest rise, but no more.
+    func isAfterSpike(_ value: UInt128, at now: Int) -> Bool {
+        lastRise == time && now - time < Self.night && levelBefore > 0 && value >= levelBefore
+            && value < level - level / 20
+    }
+
     /// The energy that a later value adds.
     mutating func gain(to value: UInt128, at now: Int) -> UInt128 {
         let hasRested: Bool = now - lastRise >= Self.night

@@ -21,7 +21,7 @@ extension ReadFile {
                 // A winter's day is too short to tell by the length of the climb.
                 votes[.counterOfDay, default: 0] += survey.rows
             } else if let kind = survey.shape.kind(step: step),
-                kind != .energy || !mayBeCounter(survey.shape, step, isReading: isReading)
+                kind != .energy || !mayBeCounter(survey, step, isReading: isReading || isLifetime)
             {
                 // A file of one day shows no restart.
                 let isOneDay = isOfDay && kind == .counter && survey.shape.isOneDayFromNearZero
@@ -43,11 +43,39 @@ extension ReadFile {
         default: kind = .energy
         }
         if columns.hasWindows, kind != .energy { kind = .counter }
+        if kind != .energy { try refuseMultiplier() }
+    }
+
+    /// A meter behind current transformers counts only a fraction of the energy.
+    private func refuseMultiplier() throws(IntakeError) {
+        let words: Set<String> = ["multiplier", "multiplikator", "wandlerfaktor", "multiplicador"]
+        guard let place = columns.names.firstIndex(where: { ColumnName([$0]).has(words) }) else {
+            return
+        }
+        var factor: String?
+        try forEachRecord { record in
+            let text: String = record.text(place)
+            if TableHead.isNumber(text), (try? TypedValue.number(text, places: 3)) != 1_000 {
+                factor = text
+            }
+            return factor == nil
+        }
+        guard let factor, let energy = columns.energies.first else { return }
+        let unit: String = "\(factor) \(energy.unit?.symbol ?? "")".trimmed
+        throw .question(.otherUnit(unit, column: names(energy)))
     }
 
     /// Whether a series too short to prove it may be a counter. drec's own layouts say energy.
-    private func mayBeCounter(_ shape: SeriesShape, _ step: Step, isReading: Bool) -> Bool {
-        guard !columns.isOwn, shape.isSteady else { return false }
+    private func mayBeCounter(_ survey: SeriesSurvey, _ step: Step, isReading: Bool) -> Bool {
+        guard !columns.isOwn else { return false }
+        var shape = survey.shape
+        if !shape.isSteady {
+            guard step.seconds >= SeriesShape.longRow else { return false }
+            if isReading, shape.mostlyRises { return true }
+            shape = survey.shapeAboveZero
+            guard shape.isSteady, shape.rises >= 3 || isReading else { return false }
+            if shape.kind(step: step) != .energy { return true }
+        }
         return isReading && shape.rises > 0
             || step.seconds >= SeriesShape.longRow && shape.isLikeCounter
     }
@@ -69,5 +97,8 @@ extension ReadFile {
             }
         }
         series.counted = counted
+        guard spikes.isEmpty, !rows.spikes.isEmpty else { return }
+        spikes = rows.spikes
+        try countRestartingCounters()
     }
 }

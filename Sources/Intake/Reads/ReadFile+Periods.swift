@@ -51,19 +51,27 @@ extension ReadFile {
         guard stated == nil, !columns.isNamedStart, !columns.isOwn else { return }
         if columns.isNamedEnd || columns.isConsumption && startsOneStepLate(longest) {
             reader.options.timestampMeans = .end
-        } else if longest.spacing.isLikeBills, !longest.edges.areMonthStarts,
-            reader.options.intervalSeconds == nil
-        {
-            throw .question(.startOrEnd(column: columns.name(columns.start?.column) ?? ""))
+        } else if reader.options.intervalSeconds == nil, mayClosePeriods(longest) {
+            throw .question(.startOrEnd(column: timeName.text))
         }
+    }
+
+    private var timeName: ColumnName {
+        ColumnName([columns.name(columns.start?.column)].compactMap(\.self))
+    }
+
+    /// Bills are dated after their period, and so is a day's energy that is noted in the evening.
+    private func mayClosePeriods(_ survey: SeriesSurvey) -> Bool {
+        if survey.spacing.isLikeBills { return !survey.edges.areMonthStarts || timeName.isBillDate }
+        return survey.spacing.common == .day && !survey.edges.hasOffsets && columns.utcTimes.isEmpty
+            && survey.edges.earliestClock >= 16 * 3_600
     }
 
     /// The length of periods that are dated by their last day: months, or "Week ending".
     private func closedPeriod(_ longest: SeriesSurvey) -> Step? {
-        let name: ColumnName = ColumnName([columns.name(columns.start?.column)].compactMap(\.self))
         var step: Step? = longest.spacing.shortest
         if let months = longest.spacing.shortestMonths { step = months }
-        if step == nil, name.has(CalendarColumns.months) { step = .months(1) }
+        if step == nil, timeName.has(CalendarColumns.months) { step = .months(1) }
         if let seconds = reader.options.intervalSeconds { step = .seconds(Int(seconds)) }
         guard let step else { return nil }
         let month: Int = Step.months(1).seconds
@@ -74,6 +82,11 @@ extension ReadFile {
             let months: Int = (step.seconds + month / 2) / month
             let areComplete: Bool = series.values.allSatisfy { $0.edges.monthEnds == $0.rows }
             return months == 1 || areComplete ? .months(months) : nil
+        }
+        if longest.edges.earliestClock >= 86_340, step.seconds.isMultiple(of: Step.day.seconds),
+            reader.options.timestampMeans == nil, !columns.isOwn
+        {
+            return step
         }
         let isLastDay: Bool =
             columns.isNamedEnd && longest.edges.areDates && !longest.spacing.isLikeBills
@@ -97,6 +110,8 @@ struct TimeEdges: Sendable {
     private(set) var monthEnds: Int = 0
     /// The earliest time that does not end a month.
     private var firstOther: Int = .max
+    private(set) var hasOffsets: Bool = false
+    private(set) var earliestClock: Int = .max
     private var first: Int = .max
     private var last: Int = 0
 
@@ -108,10 +123,12 @@ struct TimeEdges: Sendable {
     mutating func add(_ time: WrittenTime) {
         first = min(first, time.wallSeconds)
         last = max(last, time.wallSeconds)
+        let clock: Int = time.wallSeconds % Step.day.seconds
+        earliestClock = min(earliestClock, clock)
+        hasOffsets = hasOffsets || time.offset != nil
         areDates = areDates && time.isDay
         guard areMonthStarts || areMonthEnds else { return }
         let day: CivilDay = CivilDay(Timestamp(UInt64(clamping: time.wallSeconds)))
-        let clock: Int = time.wallSeconds % Step.day.seconds
         let isLastDay: Bool = day.day == CivilDay.days(inMonth: day.month, of: day.year)
         // East of Greenwich, a month starts in the evening of UTC.
         let isEvening: Bool = time.offset == 0 && clock >= 36_000 && clock.isMultiple(of: 900)

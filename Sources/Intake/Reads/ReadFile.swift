@@ -34,6 +34,8 @@ package struct ReadFile: Sendable {
 
     /// The records in order of time, if the file's columns are days and its rows their hours.
     var sortedRecords: [TableRecord]?
+    /// The values of daily counters that the next row shows to be too high, by their UTC time.
+    var spikes: Set<RowReader.Key> = []
     /// The devices that have rows of the type `aggregate`.
     private var statedCounters: Set<ExternalID> = []
 

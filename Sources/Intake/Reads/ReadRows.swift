@@ -22,6 +22,8 @@ package struct ReadRows {
     /// The last value of counters that start again each month or year.
     private var counters: [ExternalID: (time: Timestamp, value: NanoWattHours)] = [:]
     private var dayCounters: [ExternalID: DayCounter] = [:]
+    /// The values of daily counters so far that the next row has taken back.
+    private(set) var spikes: Set<RowReader.Key> = []
     private var clockChanges = ClockChanges()
     /// The end of each device's last delta, if that had no usable value.
     private var passedOver: [ExternalID: Timestamp] = [:]
@@ -227,6 +229,8 @@ package struct ReadRows {
         ofPower read: ReadRecord, _ value: RowReader.Value, _ record: TableRecord
     ) throws(RowProblem) -> ReadRecord {
         var seconds: UInt64 = read.start.map { read.end.rawValue - $0.rawValue } ?? .max
+        // The end may name the period's last second.
+        if seconds % 300 == 299 { seconds += 1 }
         if let slot = file.columns.energies[0].slot { seconds = UInt64(slot.count) }
         guard seconds <= 3_600, let energy = value.energy.scaled(by: UInt128(seconds), over: 3_600)
         else { throw file.reader.problem(file.columns.energies[0].column, record, .unevenPower) }
@@ -306,11 +310,17 @@ package struct ReadRows {
         let start = try self.moment(midnight, file.columns.start, value, record)
         let now = Int(moment.rawValue)
         let shown = value.energy.rawValue
+        guard !file.spikes.contains(RowReader.Key(device: value.device, time: now)) else {
+            return nil
+        }
         if var counter = dayCounters[value.device] {
             let last = Timestamp(UInt64(counter.time))
             guard last < moment else { return nil }
             // In a file of UTC times, the plant's day goes on across the file's midnight.
             if last >= start || now - counter.time <= 7_200 || shown == 0 || counter.shows(shown) {
+                if counter.isAfterSpike(shown, at: now) {
+                    spikes.insert(RowReader.Key(device: value.device, time: counter.time))
+                }
                 let gain = counter.gain(to: shown, at: now)
                 dayCounters[value.device] = counter
                 let from = gain > 0 && (gain < shown || start == moment) ? last : max(last, start)

@@ -14,6 +14,9 @@ package struct SeriesSurvey: Sendable {
     private var end = Int.min
     private(set) var spacing = Spacing()
     private(set) var shape = SeriesShape()
+    /// The same for long rows without the zeros, which a counter shows when it cannot be read.
+    private(set) var shapeAboveZero = SeriesShape()
+    private var lastAboveZero: (time: Int, value: UInt128)?
     private(set) var edges = TimeEdges()
     /// The readings of a counter that restarts. Only rows in order of time show them.
     var counted = Counted()
@@ -119,6 +122,15 @@ package struct SeriesSurvey: Sendable {
         if day.sum > biggest.sum { bestStart = day.start }
         biggest = (max(biggest.sum, day.sum), max(biggest.gain, day.gain))
         previous = (time, value)
+        guard value > 0 else { return }
+        if let last = lastAboveZero, abs(axis - last.time) >= SeriesShape.longRow {
+            if last.time < axis {
+                shapeAboveZero.add(last, (axis, value))
+            } else {
+                shapeAboveZero.add((axis, value), last)
+            }
+        }
+        lastAboveZero = (axis, value)
     }
 
     private mutating func follow(
@@ -172,6 +184,10 @@ package struct SeriesSurvey: Sendable {
 
     private mutating func rise(from before: UInt128, to after: UInt128, within seconds: Int) {
         guard after >= before else { return }
+        var before = before
+        if before == 0, !isUnordered, let level = lastAboveZero?.value, level <= after {
+            before = level
+        }
         let step = after - before
         if before == 0, gain == 0, firstJump == nil, step > 0 {
             firstJump = step

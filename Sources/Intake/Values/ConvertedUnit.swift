@@ -73,6 +73,21 @@ extension ColumnName {
         return unitTokens.first(where: Self.unreadUnits.contains)
     }
 
+    /// A multiple of a unit, which is never read: `0.1 kWh`, `thousand kWh`, `kWh x 10`.
+    var scaledUnit: String? {
+        let words: Set<String> = [
+            "thousand", "thousands", "million", "millions", "tsd", "mio", "万", "千",
+        ]
+        guard unit != nil, !numbered.isEmpty || has(words) else { return nil }
+        let patterns: [Regex<Substring>] = [
+            /(?i)(?:[(\['’x×*\/]|in) ?(?:0[.,]0*1|1[ ,.]?0+|000s?) ?[kmg]?wh/,
+            /(?i)(?:thousands?|millions?|tsd\.?|mio\.?|万|千) ?(?:of )?[kmg]?wh/,
+            /(?i)[kmg]?wh ?[x×*] ?[0-9][0-9.,]+/,
+        ]
+        let match: Substring? = patterns.lazy.compactMap { text.firstMatch(of: $0)?.output }.first
+        return match.map { String($0.drop(while: "([".contains)) }
+    }
+
     /// Any stated unit but watt-hours.
     var otherUnit: String? { convertedUnit?.rawValue ?? unreadUnit }
 

@@ -109,6 +109,17 @@ struct LooseTime {
         text.utf8.count >= 3 && weekdays.contains { $0.hasPrefix(text.lowercased()) }
     }
 
+    /// Germanic, Finnish, French and Italian weekdays mostly share their endings.
+    private static func isForeignWeekday(_ text: String) -> Bool {
+        let word: String = text.withoutAccents
+        let others: Set<String> = [
+            "mittwoch", "keskiviikko", "dimanche", "sabato", "domenica", "lunes", "martes",
+            "miercoles", "jueves", "viernes", "sabado", "domingo", "mo", "mi", "do", "fr", "sa",
+            "so",
+        ]
+        return others.contains(word) || ["tag", "dag", "tai", "di"].contains(where: word.hasSuffix)
+    }
+
     private static func date(
         _ bytes: ArraySlice<UInt8>, _ order: DateOrder?
     ) -> (Date, DateOrder?)? {
@@ -119,6 +130,9 @@ struct LooseTime {
             if text == "T" { continue }
             if parts.isEmpty, isWeekday(text) { continue }
             parts.append((text, part.count <= 4 ? Int(text) : nil))
+        }
+        if parts.count == 4, isForeignWeekday(parts[0].text) {
+            parts.removeFirst()
         }
         let words = parts.filter { $0.number == nil }
         let numbers = parts.compactMap(\.number)
