@@ -149,6 +149,7 @@ struct ConsumptionFileTests {
             #expect(try read(text) { $0.columns = ["wh"] }.sites.count == 1)
         }
         #expect(try read(hours("load wh", sun)).sites.count == 1)
+        #expect(try read(hours("wh", (0..<14).map { 48 + $0 % 5 })).sites[0].rows.count == 14)
         #expect(try read(hours("wh", [0, 2, 9, 10, 11, 10, 8, 10, 10, 9, 3, 0])).sites.count == 1)
     }
 

@@ -30,6 +30,11 @@ extension ReadFile {
                 votes[.counterOfDay, default: 0] += survey.rows
             } else if options.kind == .aggregate {
                 votes[survey.shape.counterKind(step: step), default: 0] += survey.rows
+            } else if columns.isConsumption, step.seconds < SeriesShape.longRow, !isReading,
+                !isLifetime
+            {
+                // A load that rises in steps and falls at once looks like a counter with dips.
+                votes[.energy, default: 0] += survey.rows
             } else {
                 isOpen = true
             }
