@@ -42,6 +42,7 @@ final class BenchCluster: Sendable {
         var plan = LocalNetwork.Plan(
             name: "bench", authorities: 4, publicPort: link.publicPort, memberPort: link.memberPort,
             peerPort: port + 8)
+        plan.checksReadingsAsInProduction = true
         plan.routes = GenesisDocument.Routes()
         plan.routes?.programmes = try ProgrammeTable(folder + "/table.csv").programmes
         _ = try LocalNetwork.found(plan, in: folder + "/net", at: SystemClock.now)

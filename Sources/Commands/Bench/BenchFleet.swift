@@ -13,6 +13,7 @@ struct BenchFleet {
     /// 1 January 2023.
     private static let firstDay: UInt64 = 1_672_531_200
     private static let registration = "registration, profiles on all nodes"
+    private static let devicesPerPaper: Int = 10_000
 
     private let devices: Int
     private let cluster: BenchCluster
@@ -72,6 +73,43 @@ struct BenchFleet {
                 for _ in 0...registered / 10_000 { try await $0.pause() }
             }
         }
+    }
+
+    /// Has a reviewer approve every device, so that its energy is issued on arrival.
+    func approve() async throws {
+        let reviewer: [String] = attestors[0]
+        let usage: BenchUsage = try await cluster.measure { meter in
+            for first in stride(from: 1, through: devices, by: Self.devicesPerPaper) {
+                let last: Int = min(devices, first + Self.devicesPerPaper - 1)
+                let sent: String = try await meter.run(
+                    ["document", "send", "--to", reviewer[1], "--subject", "Roofs"]
+                        + ["--note", "Invoices", "--devices", "D\(first)..\(last)", "--json"]
+                        + owner)
+                let number: String = String(sent.firstMatch(of: /"number": ?(\d+)/)?.1 ?? "")
+                try await meter.run(
+                    ["review", "approve", number, "--from", "2022-01-01"] + reviewer)
+            }
+        }
+        report("approval", rows: devices, usage, cluster.link)
+    }
+
+    /// Submits a daily file in which no device follows its neighbour.
+    mutating func submitShuffled(over link: BenchCluster.Link) async throws {
+        try writeReadings(days: 1, order: (0..<devices).shuffled())
+        let usage: BenchUsage = try await submit(expecting: "\(devices) accepted", link)
+        report("devices in random order", rows: devices, usage, link)
+    }
+
+    /// Submits the first device's minutes before the fleet's first day.
+    func submitOneDevice() async throws {
+        let rows: Int = min(devices, 100_000)
+        try write("device,start,end,wh", rows: rows) { row in
+            let start: UInt64 = Self.firstDay - 60 * UInt64(rows - row)
+            let isDaylight: Bool = (14..<21).contains(start / 3_600 % 24)
+            return "A-0,\(Timestamp(start)),\(Timestamp(start + 60)),\(isDaylight ? "20.3" : "0")"
+        }
+        let usage: BenchUsage = try await submit(expecting: "\(rows) accepted", cluster.link)
+        report("all rows of one device", rows: rows, usage, cluster.link)
     }
 
     mutating func submit(_ title: String, days count: Int, over link: BenchCluster.Link)
@@ -181,10 +219,13 @@ struct BenchFleet {
     }
 
     /// Day after day, as a platform exports them, and with fractions of a watt-hour.
-    private mutating func writeReadings(days count: Int, adding more: Int = 0) throws {
+    private mutating func writeReadings(days count: Int, adding more: Int = 0, order: [Int]? = nil)
+        throws
+    {
         let (first, dates) = (days, (days...days + count).map(day))
         try write("device,start,end,wh", rows: count * devices) { row in
-            let (offset, number) = row.quotientAndRemainder(dividingBy: devices)
+            let offset: Int = row / devices
+            let number: Int = order?[row] ?? row % devices
             let step = 104_729 + number / 40_000
             let tenths = 60_000 + more + (number * 7_919 + (first + offset) * step) % 40_000
             return "A-\(number),\(dates[offset]),\(dates[offset + 1]),\(tenths / 10).\(tenths % 10)"

@@ -8,7 +8,8 @@ import UnixSignals
 struct BenchFleetCommand: AsyncParsableCommand {
     /// The jobs that follow the registration.
     enum Job: String, CaseIterable, ExpressibleByArgument {
-        case daily, again, refused, redeem, attest
+        case daily, again, refused, shuffled, redeem, attest
+        case oneDevice = "one-device"
         case tenDays = "ten-days"
     }
 
@@ -84,11 +85,13 @@ struct BenchFleetCommand: AsyncParsableCommand {
 
     private func measure(_ fleet: inout BenchFleet, over links: [BenchCluster.Link]) async throws {
         try await fleet.register(over: links)
+        try await fleet.approve()
         try await submit(&fleet, over: links)
         if history > 0 {
             try await fleet.addHistory(days: history)
             try await submit(&fleet, over: links)
         }
+        if jobs.contains(.oneDevice) { try await fleet.submitOneDevice() }
         if jobs.contains(.redeem) { try await fleet.redeem() }
         fleet.reportDisk()
         if jobs.contains(.attest) { try await fleet.attest(over: links) }
@@ -101,6 +104,7 @@ struct BenchFleetCommand: AsyncParsableCommand {
             }
             if jobs.contains(.again) { try await fleet.submitAgain(over: link) }
             if jobs.contains(.refused) { try await fleet.submitRefused(over: link) }
+            if jobs.contains(.shuffled) { try await fleet.submitShuffled(over: link) }
             if jobs.contains(.tenDays) {
                 try await fleet.submit("ten days in one file", days: 10, over: link)
             }
