@@ -38,14 +38,20 @@ extension CanonicalJSON {
     private struct Parser {
         let bytes: [UInt8]
         var offset = 0
+        /// The size of the last object at each depth. The objects of a list are usually alike, and
+        /// a dictionary that grows hashes its keys again.
+        var memberCounts: [Int] = Array(repeating: 0, count: CanonicalJSON.depthLimit)
 
         func error(_ reason: JSONSyntaxError.Reason) -> JSONSyntaxError {
             JSONSyntaxError(reason: reason, offset: offset)
         }
 
         mutating func skipBlanks() {
-            while offset < bytes.count, [0x20, 0x09, 0x0a, 0x0d].contains(bytes[offset]) {
-                offset += 1
+            while offset < bytes.count {
+                switch bytes[offset] {
+                case 0x20, 0x09, 0x0a, 0x0d: offset += 1
+                default: return
+                }
             }
         }
 
@@ -70,22 +76,27 @@ extension CanonicalJSON {
             case UInt8(ascii: "["): return try array(depth: depth)
             case UInt8(ascii: "\""): return .string(try string())
             case UInt8(ascii: "-"), UInt8(ascii: "0")...UInt8(ascii: "9"): return try number()
-            default: break
+            case UInt8(ascii: "t"): return try literal("true", .boolean(true))
+            case UInt8(ascii: "f"): return try literal("false", .boolean(false))
+            default: return try literal("null", .null)
             }
-            for (word, value) in [
-                ("true", CanonicalJSON.boolean(true)), ("false", .boolean(false)), ("null", .null),
-            ] where bytes[offset...].starts(with: word.utf8) {
-                offset += word.utf8.count
-                return value
+        }
+
+        mutating func literal(_ word: StaticString, _ value: CanonicalJSON)
+            throws(JSONSyntaxError) -> CanonicalJSON
+        {
+            guard word.withUTF8Buffer({ bytes[offset...].starts(with: $0) }) else {
+                throw error(.unexpectedByte)
             }
-            throw error(.unexpectedByte)
+            offset += word.utf8CodeUnitCount
+            return value
         }
 
         mutating func object(depth: Int) throws(JSONSyntaxError) -> CanonicalJSON {
             try take(UInt8(ascii: "{"))
-            var members: [String: CanonicalJSON] = [:]
             skipBlanks()
-            if takes(UInt8(ascii: "}")) { return .object(members) }
+            if takes(UInt8(ascii: "}")) { return .object([:]) }
+            var members: [String: CanonicalJSON] = Dictionary(minimumCapacity: memberCounts[depth])
             while true {
                 skipBlanks()
                 let start = offset
@@ -97,9 +108,11 @@ extension CanonicalJSON {
                     throw JSONSyntaxError(reason: .duplicateKey, offset: start)
                 }
                 skipBlanks()
-                if takes(UInt8(ascii: "}")) { return .object(members) }
+                if takes(UInt8(ascii: "}")) { break }
                 try take(UInt8(ascii: ","))
             }
+            memberCounts[depth] = members.count
+            return .object(members)
         }
 
         mutating func array(depth: Int) throws(JSONSyntaxError) -> CanonicalJSON {
@@ -119,25 +132,37 @@ extension CanonicalJSON {
             let start = offset
             let negative = takes(UInt8(ascii: "-"))
             let digits = offset
-            while offset < bytes.count,
-                (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(bytes[offset])
+            var magnitude: Int64 = 0
+            while offset < bytes.count, magnitude <= CanonicalJSON.largestInteger,
+                case let digit = bytes[offset] &- UInt8(ascii: "0"), digit < 10
             {
+                magnitude = 10 * magnitude + Int64(digit)
                 offset += 1
             }
-            let text = String(decoding: bytes[digits..<offset], as: UTF8.self)
-            let isInteger =
-                offset == bytes.count
-                || ![UInt8(ascii: "."), UInt8(ascii: "e"), UInt8(ascii: "E")]
-                    .contains(bytes[offset])
-            guard isInteger, let magnitude = UInt64(decimal: text),
-                magnitude <= UInt64(CanonicalJSON.largestInteger), !(negative && magnitude == 0)
+            // Only 0 itself starts with a zero.
+            guard offset > digits, bytes[digits] != UInt8(ascii: "0") || offset == start + 1,
+                magnitude <= CanonicalJSON.largestInteger,
+                !takes(UInt8(ascii: ".")), !takes(UInt8(ascii: "e")), !takes(UInt8(ascii: "E"))
             else { throw JSONSyntaxError(reason: .badNumber, offset: start) }
-            return .integer(negative ? -Int64(magnitude) : Int64(magnitude))
+            return .integer(negative ? -magnitude : magnitude)
+        }
+
+        /// Reads the rest of a string in place; nil if it has an escape or a fault.
+        mutating func plainString() -> String? {
+            let text: String? = bytes.withUnsafeBufferPointer { buffer in
+                let end: Int = CanonicalJSON.endOfPlainText(in: buffer, from: offset)
+                guard end < buffer.count, buffer[end] == UInt8(ascii: "\"") else { return nil }
+                return String(
+                    validating: UnsafeBufferPointer(rebasing: buffer[offset..<end]), as: UTF8.self)
+            }
+            if let text { offset += text.utf8.count + 1 }
+            return text
         }
 
         mutating func string() throws(JSONSyntaxError) -> String {
             let start = offset
             try take(UInt8(ascii: "\""))
+            if let plain = plainString() { return plain }
             var text = [UInt8]()
             while true {
                 guard offset < bytes.count else { throw error(.unexpectedEnd) }

@@ -1,7 +1,8 @@
 extension Array where Element == UInt8 {
     /// Reads an even number of hexadecimal digits in either case; nil for anything else.
     package init?(hex text: some StringProtocol) {
-        let digits = text.utf8
+        // Callers in other modules would iterate a generic view, which is many times slower.
+        let digits: String.UTF8View = String(text).utf8
         guard digits.count.isMultiple(of: 2) else { return nil }
         self.init()
         reserveCapacity(digits.count / 2)

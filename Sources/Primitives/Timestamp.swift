@@ -108,15 +108,21 @@ extension Timestamp: CustomStringConvertible {
     /// RFC 3339 in UTC: `2021-12-17T00:00:00Z`.
     package var description: String {
         let date = CivilDay(self)
-        let second = min(self, .maximum).rawValue % Timestamp.secondsPerDay
-        return Timestamp.padded(date.year, 4) + "-" + Timestamp.padded(date.month, 2) + "-"
-            + Timestamp.padded(date.day, 2) + "T" + Timestamp.padded(Int(second / 3_600), 2) + ":"
-            + Timestamp.padded(Int(second / 60 % 60), 2) + ":"
-            + Timestamp.padded(Int(second % 60), 2) + "Z"
-    }
-
-    private static func padded(_ number: Int, _ width: Int) -> String {
-        let digits = String(number)
-        return String(repeating: "0", count: max(0, width - digits.count)) + digits
+        let second: Int = Int(min(self, .maximum).rawValue % Timestamp.secondsPerDay)
+        return String(unsafeUninitializedCapacity: 20) { text in
+            let count: Int = text.initialize(fromContentsOf: "0000-00-00T00:00:00Z".utf8)
+            func write(_ twoDigits: Int, at index: Int) {
+                text[index] += UInt8(twoDigits / 10)
+                text[index + 1] += UInt8(twoDigits % 10)
+            }
+            write(date.year / 100, at: 0)
+            write(date.year % 100, at: 2)
+            write(date.month, at: 5)
+            write(date.day, at: 8)
+            write(second / 3_600, at: 11)
+            write(second / 60 % 60, at: 14)
+            write(second % 60, at: 17)
+            return count
+        }
     }
 }

@@ -104,6 +104,30 @@ struct CanonicalJSONTests {
         }
     }
 
+    @Test(
+        "a character that needs an escape is found at every position of a long string",
+        arguments: [("\"", "\\\""), ("\\", "\\\\"), ("\0", "\\u0000"), ("\u{1f}", "\\u001f")])
+    func escapes(character: String, escape: String) throws {
+        for position in 0..<24 {
+            let before = String(repeating: " ", count: position)
+            let after = "é!#[]é!#[]"
+            let text = "\"\(before)\(escape)\(after)\""
+            #expect(CanonicalJSON.string(before + character + after).canonicalText == text)
+            #expect(try parse(text).string == before + character + after)
+            #expect(throws: JSONSyntaxError.self) { try parse("\"\(before)\(character)\(after)\"") }
+        }
+    }
+
+    @Test("names with a long common prefix are in order, and extreme integers are written in full")
+    func longNamesAndNumbers() {
+        let json: CanonicalJSON = [
+            "placements": .integer(.min), "placement": .integer(.max), "placementHashes": 10,
+        ]
+        #expect(
+            json.canonicalText
+                == #"{"placement":\#(Int64.max),"placementHashes":10,"placements":\#(Int64.min)}"#)
+    }
+
     @Test("depth and size have limits")
     func limits() throws {
         let deepest = String(repeating: "[", count: 32) + String(repeating: "]", count: 32)

@@ -10,7 +10,7 @@ extension CanonicalJSON: Decodable {
 
     /// - Throws: ``UnexpectedJSON`` if a required member is missing or has another type.
     package func decoded<Value: Decodable>(as type: Value.Type = Value.self) throws -> Value {
-        try Value(from: ResponseDecoder(json: self))
+        try ResponseDecoder(json: self).value()
     }
 }
 
@@ -57,7 +57,27 @@ private struct ResponseDecoder: Decoder, SingleValueDecodingContainer {
         return try required(value ?? json.unsigned.flatMap { Value(exactly: $0) }, "an integer")
     }
 
-    func decode<Value: Decodable>(_ type: Value.Type) throws -> Value { try Value(from: self) }
+    func decode<Value: Decodable>(_ type: Value.Type) throws -> Value { try value() }
+
+    /// Reads long arrays of numbers directly, without a container for each element.
+    func value<Value: Decodable>() throws -> Value {
+        guard case .array(let elements) = json else { return try Value(from: self) }
+        let numbers: Any? =
+            switch ObjectIdentifier(Value.self) {
+            case ObjectIdentifier([UInt64].self): try integers(elements, as: UInt64.self)
+            case ObjectIdentifier([Int64].self): try integers(elements, as: Int64.self)
+            case ObjectIdentifier([Int].self): try integers(elements, as: Int.self)
+            default: nil
+            }
+        if let numbers, let value = numbers as? Value { return value }
+        return try Value(from: self)
+    }
+
+    private func integers<Number: Decodable & FixedWidthInteger>(
+        _ elements: [CanonicalJSON], as type: Number.Type
+    ) throws -> [Number] {
+        try elements.map { try ResponseDecoder(json: $0).decode(type) }
+    }
 
     private func required<Value>(_ value: Value?, _ expected: String) throws -> Value {
         guard let value else { throw UnexpectedJSON(expected: expected) }
@@ -79,7 +99,7 @@ private struct Members<Key: CodingKey>: KeyedDecodingContainerProtocol {
 
     func decode<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value {
         do {
-            return try Value(from: self[key])
+            return try self[key].value()
         } catch var error as UnexpectedJSON {
             error.path.insert(key.stringValue, at: 0)
             throw error
@@ -120,7 +140,7 @@ private struct Elements: UnkeyedDecodingContainer {
     }
 
     mutating func decode<Value: Decodable>(_ type: Value.Type) throws -> Value {
-        try Value(from: next())
+        try next().value()
     }
 
     mutating func nestedContainer<Nested: CodingKey>(
