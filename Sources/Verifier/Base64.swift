@@ -1,3 +1,5 @@
+import Foundation
+
 /// Base64 of RFC 4648 §4 with its padding, of which each sequence of bytes has one spelling.
 enum Base64 {
     private static let letters = Array(
@@ -9,44 +11,62 @@ enum Base64 {
         return values
     }()
 
-    static func encode(_ bytes: some Sequence<UInt8>) -> String {
-        var text: [UInt8] = []
-        var bits: UInt32 = 0
-        var pending = 0
-        for byte in bytes {
-            bits = bits << 8 | UInt32(byte)
-            pending += 8
-            while pending >= 6 {
-                pending -= 6
-                text.append(letters[Int(bits >> UInt32(pending) & 63)])
+    static func encode(_ bytes: some ContiguousBytes) -> String {
+        bytes.withUnsafeBytes { encode(buffer: $0) }
+    }
+
+    private static func encode(buffer bytes: UnsafeRawBufferPointer) -> String {
+        let letters: [UInt8] = letters
+        let count: Int = bytes.count
+        let groups: Int = (count + 2) / 3
+        return String(unsafeUninitializedCapacity: 4 * groups) { text in
+            var end: Int = 0
+            var index: Int = 0
+            while index < count {
+                var bits: Int = Int(bytes[index]) << 16
+                if index + 1 < count { bits |= Int(bytes[index + 1]) << 8 }
+                if index + 2 < count { bits |= Int(bytes[index + 2]) }
+                text[end] = letters[bits >> 18]
+                text[end + 1] = letters[bits >> 12 & 63]
+                text[end + 2] = letters[bits >> 6 & 63]
+                text[end + 3] = letters[bits & 63]
+                index += 3
+                end += 4
             }
+            for unused in end - (index - count)..<end { text[unused] = padding }
+            return end
         }
-        if pending > 0 { text.append(letters[Int(bits << UInt32(6 - pending) & 63)]) }
-        while !text.count.isMultiple(of: 4) { text.append(padding) }
-        return String(decoding: text, as: UTF8.self)
     }
 
     /// Nil for anything but the one spelling: other letters, blanks, a padding that is missing or
     /// too long, bits behind the last byte.
     static func decode(_ text: String) -> [UInt8]? {
-        let digits = Array(text.utf8)
+        var text: String = text
+        return text.withUTF8(decode(digits:))
+    }
+
+    private static func decode(digits: UnsafeBufferPointer<UInt8>) -> [UInt8]? {
         guard digits.count.isMultiple(of: 4) else { return nil }
-        let tail = digits.suffix(2).count { $0 == padding }
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(digits.count / 4 * 3)
-        var bits: UInt32 = 0
-        var pending = 0
-        for digit in digits.dropLast(tail) {
-            let value = values[Int(digit)]
-            guard value < 64 else { return nil }
-            bits = bits << 6 | UInt32(value)
-            pending += 6
-            guard pending >= 8 else { continue }
-            pending -= 8
-            bytes.append(UInt8(truncatingIfNeeded: bits >> UInt32(pending)))
+        let values: [UInt8] = values
+        let tail: Int = digits.suffix(2).count { $0 == padding }
+        let end: Int = digits.count - tail
+        var bytes: [UInt8] = Array(repeating: 0, count: digits.count / 4 * 3)
+        let hasOnlyLetters: Bool = bytes.withUnsafeMutableBufferPointer { bytes in
+            for group in 0..<digits.count / 4 {
+                let index: Int = 4 * group
+                let first: UInt8 = values[Int(digits[index])]
+                let second: UInt8 = values[Int(digits[index + 1])]
+                let third: UInt8 = index + 2 < end ? values[Int(digits[index + 2])] : 0
+                let fourth: UInt8 = index + 3 < end ? values[Int(digits[index + 3])] : 0
+                guard first | second | third | fourth < 64 else { return false }
+                bytes[3 * group] = first << 2 | second >> 4
+                bytes[3 * group + 1] = second << 4 | third >> 2
+                bytes[3 * group + 2] = third << 6 | fourth
+            }
+            return true
         }
-        // "AA=A" and "A===" have a padding that does not fit what is left over.
-        guard pending == 2 * tail, bits & (1 << UInt32(pending) - 1) == 0 else { return nil }
+        guard hasOnlyLetters, bytes.suffix(tail).allSatisfy({ $0 == 0 }) else { return nil }
+        bytes.removeLast(tail)
         return bytes
     }
 }

@@ -31,15 +31,16 @@ extension LineageReplay {
         let wanted: Set<UInt64> = Set(runs.joined())
         for key in leaves.ids(of: .device) where wanted.contains(key.words[0]) {
             guard let leaf = try leaves.value(ProtoDeviceValue.self, key) else { continue }
+            let details: ProtoDeviceDetails = leaf.details
             statement.revisions.append(
                 DeviceRevision(
                     device: DeviceID(key.words[0]), effective: Timestamp(key.words[1]),
                     owner: AccountID(leaf.owner),
-                    commissioned: min(Timestamp(leaf.details.commissioned), .maximum),
-                    kind: name(leaf.details.kind.rawValue, DeviceRevision.kinds),
-                    offTaker: name(leaf.details.offTaker.rawValue, DeviceRevision.offTakers),
-                    isOnGrid: leaf.details.isOnGrid,
-                    isDerived: leaf.details.source == .paymentEvent))
+                    commissioned: min(Timestamp(details.commissioned), .maximum),
+                    kind: name(details.kind.rawValue, DeviceRevision.kinds),
+                    offTaker: name(details.offTaker.rawValue, DeviceRevision.offTakers),
+                    isOnGrid: details.isOnGrid,
+                    isDerived: details.source == .paymentEvent))
         }
         if let missing = wanted.subtracting(statement.revisions.map(\.device.rawValue)).min() {
             throw ProofFailure(.lineage, "no leaf of device D\(missing)")

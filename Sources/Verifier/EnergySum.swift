@@ -58,17 +58,17 @@ struct EnergySum {
             throw ProofFailure(.energy, "readings in a file of depth \(depth.rawValue)")
         }
         try collectEntries()
-        for read in reads { try prove(included(read)) }
-        for read in try included(groups) { try prove(read) }
+        for read in reads { try prove([included(read)]) }
+        try prove(included(groups))
         if depth == .issuance { try collectIssues() }
         for (one, next) in zip(backed, backed.dropFirst()) where !one.span.starts(before: next.span)
         {
             throw ProofFailure(.energy, "the placements do not ascend")
         }
         try evidence.collectHoles(besides: backed.map(\.span))
-        var wanted: Set<Int> = []
+        var wanted: [Bool] = Array(repeating: false, count: backed.count)
         for range in statement.ranges where depth.hasHistory { try fill(range, &wanted) }
-        guard wanted.count == backed.count else {
+        guard !wanted.contains(false) else {
             throw ProofFailure(.energy, "a placement that belongs to no D-REC")
         }
         if depth == .readings, !statement.subject.isPart { try requireReasons() }
@@ -121,21 +121,27 @@ struct EnergySum {
 
     /// The backed energy over a range, end to end.
     private mutating func fill(
-        _ range: DRECRange, _ wanted: inout Set<Int>
+        _ range: DRECRange, _ wanted: inout [Bool]
     ) throws(ProofFailure) {
         let fillings = fillings[range.series] ?? [:]
-        var next = range.energy.lowerBound
-        for number in backed.indices where backed[number].span.meets(range) {
+        let energy: Range<UInt64> = range.energy
+        var next = energy.lowerBound
+        var isDerived: Bool = false
+        var lastEntry: UInt64?
+        for number in backed.indices where backed[number].span.energy.overlaps(energy) {
             let one = backed[number]
-            let share = one.span.energy.clamped(to: range.energy)
+            guard one.span.series == range.series else { continue }
+            let share = one.span.energy.clamped(to: energy)
             next = fillings[next] ?? next
             guard
                 share.lowerBound == next
                     || evidence.isLacking(next..<max(next, share.lowerBound), of: range.series)
             else { throw ProofFailure(.energy, "no read for the energy from \(next) Wh on") }
             next = share.upperBound
-            wanted.insert(number)
+            wanted[number] = true
             guard statement.depth == .readings else { continue }
+            if one.entry != lastEntry { isDerived = one.isEstimated(by: entries) }
+            lastEntry = one.entry
             let read = placed[number]
             statement.sources.append(
                 ProofStatement.Source(
@@ -143,7 +149,7 @@ struct EnergySum {
                     end: Timestamp(read.end),
                     share: WattHours(share.upperBound - share.lowerBound),
                     entry: LogIndex(read.entry), isWithdrawn: read.isWithdrawn,
-                    isDerived: one.isEstimated(by: entries), offset: share.lowerBound,
+                    isDerived: isDerived, offset: share.lowerBound,
                     wholeWindow: read.wholeWindow))
         }
         next = fillings[next] ?? next
@@ -168,7 +174,7 @@ struct EnergySum {
         let (entry, mint) = try source(read.entry)
         guard
             let placement = PlacedRead(
-                Array(read.placement), record: Array(read.record), entry: read.entry,
+                ArraySlice(read.placement), record: ArraySlice(read.record), entry: read.entry,
                 isAttested: mint.verification != nil)
         else {
             throw .placement(of: read.entry, "not of its 48 bytes")
@@ -199,11 +205,23 @@ struct EnergySum {
         return reads.sorted { $0.span.starts(before: $1.span) }
     }
 
+    /// Neighbours are mostly of one entry, which is looked up once for all of them.
+    private mutating func prove(_ reads: [PlacedRead]) throws(ProofFailure) {
+        var rest: ArraySlice<PlacedRead> = reads[...]
+        while let index = rest.first?.entry {
+            let (entry, mint) = try source(index)
+            used.insert(index)
+            let run: ArraySlice<PlacedRead> = rest.prefix { $0.entry == index }
+            for read in run { try prove(read, of: entry, mint) }
+            rest = rest.dropFirst(run.count)
+        }
+    }
+
     /// A placement agrees with its reading and with what its entry issued.
-    private mutating func prove(_ read: PlacedRead) throws(ProofFailure) {
+    private mutating func prove(_ read: PlacedRead, of entry: ProvenEntry, _ mint: MintedEnergy)
+        throws(ProofFailure)
+    {
         func failure(_ reason: String) -> ProofFailure { .placement(of: read.entry, reason) }
-        let (entry, mint) = try source(read.entry)
-        used.insert(read.entry)
         let isAttested = mint.verification != nil
         var placement = read
         guard mint.holds(placement.span), !mint.skips(row: placement.readIndex) else {
@@ -275,10 +293,14 @@ struct EnergySum {
     /// A read is placed in parts where its window crosses New Year: together they are no more than
     /// it measured.
     private func requireOneMeasure() throws(ProofFailure) {
-        var sums: [[UInt64]: UInt64] = [:]
+        struct Row: Hashable {
+            let entry: UInt64
+            let index: UInt64
+        }
+        var sums: [Row: UInt64] = Dictionary(minimumCapacity: placed.count)
         for read in placed {
-            let (sum, overflow) = (sums[[read.entry, read.readIndex]] ?? 0)
-                .addingReportingOverflow(read.length)
+            let row: Row = Row(entry: read.entry, index: read.readIndex)
+            let (sum, overflow) = sums[row, default: 0].addingReportingOverflow(read.length)
             guard !overflow, sum <= read.watthours else {
                 throw ProofFailure(
                     .energy,
@@ -286,7 +308,7 @@ struct EnergySum {
                     a read of entry #\(read.entry) is credited with more energy than it measured
                     """)
             }
-            sums[[read.entry, read.readIndex]] = sum
+            sums[row] = sum
         }
     }
 

@@ -153,11 +153,13 @@ struct MintedEnergy {
 
     /// The year that a row goes to as a whole; nil if it is cut at New Year (UTC).
     func year(ofRow row: UInt64) -> UInt32? {
+        guard !vintages.isEmpty else { return nil }
         let run = vintages[vintages.partitionPoint { $0.rows.upperBound <= row }...].first
         return run?.rows.contains(row) == true ? run?.vintage : nil
     }
 
     func skips(row: UInt64) -> Bool {
+        guard !skipped.isEmpty else { return false }
         let run = skipped[skipped.partitionPoint { $0.rows.upperBound <= row }...].first
         return run?.rows.contains(row) == true
     }
@@ -165,7 +167,8 @@ struct MintedEnergy {
     /// Whether a placement's energy is the entry's.
     func holds(_ span: AxisSpan) -> Bool {
         guard !listsPlaces else { return all.contains(span) }
-        return [issues.map(\.span), filled].contains { $0.common(with: span) == [span.energy] }
+        if let issue = issue(of: span.series), issue.energy.contains(span.energy) { return true }
+        return filled.common(with: span) == [span.energy]
     }
 
     /// Energy that an entry appended to series, which are ascending.

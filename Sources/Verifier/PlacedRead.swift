@@ -37,10 +37,11 @@ struct PlacedRead {
     /// Nil unless placement and record have their fixed forms.
     ///
     /// - Parameter isAttested: whether the record tells its window, whatever its kind.
-    init?(_ bytes: [UInt8], record: [UInt8], entry: UInt64, isAttested: Bool) {
+    init?(_ bytes: ArraySlice<UInt8>, record: ArraySlice<UInt8>, entry: UInt64, isAttested: Bool) {
         guard bytes.count == 48, record.count == 33 || record.count == 97 else { return nil }
-        func number(_ bytes: [UInt8], _ place: Int, _ width: Int) -> UInt64 {
-            bytes[place..<place + width].reduce(0) { $0 << 8 | UInt64($1) }
+        func number(_ bytes: ArraySlice<UInt8>, _ offset: Int, _ width: Int) -> UInt64 {
+            let start: Int = bytes.startIndex + offset
+            return (start..<start + width).reduce(0) { $0 << 8 | UInt64(bytes[$1]) }
         }
         series = SeriesID(
             project: ProjectID(number(bytes, 0, 8)),
@@ -55,7 +56,7 @@ struct PlacedRead {
         let recordStart = number(record, 8, 8)
         recordEnd = number(record, 16, 8)
         watthours = number(record, 24, 8)
-        let kind = record[32]
+        let kind = record[record.startIndex + 32]
         guard length > 0, !offset.addingReportingOverflow(length).overflow, start < end,
             end <= Timestamp.maximum.rawValue, recordEnd <= Timestamp.maximum.rawValue,
             (PlacedRead.history...PlacedRead.aggregate).contains(kind)

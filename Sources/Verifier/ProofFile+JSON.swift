@@ -3,11 +3,7 @@ import Primitives
 
 extension ProofFile {
     /// The file: canonical JSON (RFC 8785), sealed by the hash of all else that is in it.
-    package var bytes: [UInt8] {
-        var members = members
-        members["sha256"] = .base64(seal(of: members).bytes)
-        return CanonicalJSON.object(members).canonicalBytes
-    }
+    package var bytes: [UInt8] { sealed(members(state: .array(state.map(\.json)))) }
 
     /// Reads a file that is written in exactly this way, to the byte.
     ///
@@ -55,8 +51,8 @@ extension ProofFile {
         if subject.partVersion == .eighth { groups = try root.list("reads", ReadGroup.init) }
         _ = try root.digest("sha256")
         // One way to write it: order, blanks, escapes, numbers, letters of hexadecimal digits, and
-        // the seal.
-        guard self.bytes == bytes else {
+        // the seal. Leaves have only base64, whose spelling is checked already.
+        guard sealed(members(state: try root.value("state"))) == bytes else {
             throw ProofFailure(.format, "not in canonical form, or changed since it was sealed")
         }
     }
@@ -110,7 +106,7 @@ extension ProofFile {
         return sum
     }
 
-    private var members: [String: CanonicalJSON] {
+    private func members(state: CanonicalJSON) -> [String: CanonicalJSON] {
         var named: [String: CanonicalJSON] = [
             "kind": .string(subject.kind), "id": .string(subject.id),
         ]
@@ -127,12 +123,24 @@ extension ProofFile {
             ],
             "entries": .array(entries.map(\.json)),
             "reads": .array(reads.map(\.json) + groups.map(\.json)),
-            "state": .array(state.map(\.json)),
+            "state": state,
         ]
     }
 
-    private func seal(of members: [String: CanonicalJSON]) -> Digest {
-        Digest.sha256(CanonicalJSON.object(members).canonicalBytes)
+    /// Writes the members once, and inserts their hash where its name belongs.
+    private func sealed(_ members: [String: CanonicalJSON]) -> [UInt8] {
+        let name: String = "sha256"
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(byteBound)
+        CanonicalJSON.object(members.filter { $0.key < name }).write(into: &bytes)
+        // A comma replaces the braces between the two halves.
+        bytes.removeLast()
+        let joint: Int = bytes.count
+        CanonicalJSON.object(members.filter { $0.key > name }).write(into: &bytes)
+        bytes[joint] = UInt8(ascii: ",")
+        let seal: String = Base64.encode(Digest.sha256(bytes).bytes)
+        bytes.insert(contentsOf: #","\#(name)":"\#(seal)""#.utf8, at: joint)
+        return bytes
     }
 }
 
@@ -274,14 +282,18 @@ extension ProofFile.Leaf {
 }
 
 extension CanonicalJSON {
-    fileprivate static func base64(_ bytes: some Sequence<UInt8>) -> CanonicalJSON {
+    fileprivate static func base64(_ bytes: some ContiguousBytes) -> CanonicalJSON {
         .string(Base64.encode(bytes))
     }
 
     /// Hashes one after the other.
     fileprivate static func base64(_ digests: [Digest]) -> CanonicalJSON {
-        var bytes: [UInt8] = []
-        for digest in digests { digest.append(to: &bytes) }
+        var bytes: [UInt8] = Array(repeating: 0, count: digests.count * Digest.byteCount)
+        bytes.withUnsafeMutableBytes { buffer in
+            for (index, digest) in digests.enumerated() {
+                digest.store(into: buffer, at: index * Digest.byteCount)
+            }
+        }
         return .string(Base64.encode(bytes))
     }
 }

@@ -7,12 +7,13 @@ struct ProofMembers {
     private let path: String
 
     /// - Throws: ``ProofFailure`` unless it is an object with members of exactly these names.
-    init(_ value: CanonicalJSON, _ path: String, _ names: Set<String>) throws(ProofFailure) {
+    init(_ value: CanonicalJSON, _ path: String, _ names: [String]) throws(ProofFailure) {
         guard let members = value.object else {
             throw ProofFailure(.format, "\(path): must be an object")
         }
         self.members = members
         self.path = path
+        if members.count == names.count, members.keys.allSatisfy(names.contains) { return }
         if let unknown = members.keys.filter({ !names.contains($0) }).min() {
             throw ProofFailure(.format, "\(field(unknown)): is not known")
         }
@@ -45,10 +46,14 @@ struct ProofMembers {
     }
 
     func data(_ name: String) throws(ProofFailure) -> Data {
+        try bytes(name).withUnsafeBufferPointer { Data(buffer: $0) }
+    }
+
+    private func bytes(_ name: String) throws(ProofFailure) -> [UInt8] {
         guard let bytes = Base64.decode(try string(name)) else {
             throw ProofFailure(.format, "\(field(name)): must be base64")
         }
-        return Data(bytes)
+        return bytes
     }
 
     func digest(_ name: String) throws(ProofFailure) -> Digest {
@@ -60,12 +65,15 @@ struct ProofMembers {
 
     /// Hashes one after the other.
     func digests(_ name: String) throws(ProofFailure) -> [Digest] {
-        let data = try data(name)
-        guard data.count.isMultiple(of: Digest.byteCount) else {
+        let bytes: [UInt8] = try bytes(name)
+        guard bytes.count.isMultiple(of: Digest.byteCount) else {
             throw ProofFailure(.format, "\(field(name)): must be 32 bytes each")
         }
-        return stride(from: data.startIndex, to: data.endIndex, by: Digest.byteCount).compactMap {
-            Digest(bytes: data[$0..<$0 + Digest.byteCount])
+        return bytes.withUnsafeBytes { buffer in
+            (0..<buffer.count / Digest.byteCount).map { index in
+                let start: Int = index * Digest.byteCount
+                return Digest(loading: UnsafeRawBufferPointer(rebasing: buffer[start...]))
+            }
         }
     }
 

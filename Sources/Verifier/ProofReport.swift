@@ -247,6 +247,15 @@ package struct ProofStatement: Sendable {
     package internal(set) var certificates: [Certificate] = []
     package internal(set) var registryRetirements: [RegistryRetirement] = []
 
+    /// The devices of the sources, ascending and each once.
+    package var sourceDevices: [DeviceID] {
+        var devices: [DeviceID] = []
+        for device in sources.map(\.device).sorted() where device != devices.last {
+            devices.append(device)
+        }
+        return devices
+    }
+
     /// The number of D-RECs, 1 kWh each.
     package var kilowattHours: UInt64 {
         ranges.reduce(0) { sum, range in

@@ -100,6 +100,8 @@ struct ProvenLeaves {
     /// Of the head.
     let time: Timestamp
     private var values: [Key: Data] = [:]
+    /// Ascending.
+    private var keys: [Key] = []
     private var unused: Set<Key> = []
     /// Entries by which a delegate could act.
     var grants: Set<UInt64> = []
@@ -114,7 +116,10 @@ struct ProvenLeaves {
     init(_ file: ProofFile, under head: ProvenHeader) throws(ProofFailure) {
         version = file.version
         time = head.time
+        values.reserveCapacity(file.state.count)
+        unused.reserveCapacity(file.state.count)
         var last: [UInt8] = []
+        var prefix: [UInt8] = []
         for leaf in file.state {
             let bytes = Array(leaf.key)
             guard let key = Key(bytes), !leaf.value.isEmpty, key.kind.version <= file.version else {
@@ -124,9 +129,11 @@ struct ProvenLeaves {
                 throw ProofFailure(.state, "the leaves do not ascend")
             }
             last = bytes
-            let path = Digest.sha256(
-                Array("drec/state/v1\0\(key.kind.name)\0".utf8) + bytes.dropFirst())
-            let hash = Digest.sha256(Array(leaf.value))
+            if keys.last?.kind != key.kind {
+                prefix = Array("drec/state/v1\0\(key.kind.name)\0".utf8)
+            }
+            let path = Digest.sha256(prefix + bytes.dropFirst())
+            let hash = Digest.sha256(leaf.value)
             let proof = StateProof(
                 terminal: StateProof.Leaf(key: path, valueHash: hash),
                 bitmap: Array(leaf.bitmap), siblings: leaf.siblings)
@@ -134,6 +141,7 @@ struct ProvenLeaves {
                 throw ProofFailure(.state, "a leaf (\(key.kind.name)) is not in the head's state")
             }
             values[key] = leaf.value
+            keys.append(key)
             unused.insert(key)
             if key.kind == .lot { lots.append(try ProvenLeaves.lot(key, leaf.value)) }
         }
@@ -186,10 +194,7 @@ struct ProvenLeaves {
     }
 
     /// The ids of a kind, ascending.
-    func ids(of kind: LeafKind) -> [Key] {
-        values.keys.filter { $0.kind == kind }
-            .sorted { $0.words.lexicographicallyPrecedes($1.words) }
-    }
+    func ids(of kind: LeafKind) -> [Key] { keys.filter { $0.kind == kind } }
 
     /// - Throws: ``ProofFailure`` where a leaf was of no use.
     func requireAllUsed(_ step: ProofStep) throws(ProofFailure) {

@@ -37,47 +37,54 @@ extension ProofFile {
             guard all.count.isMultiple(of: size) else {
                 throw .placement(of: entry, "not of its 48 bytes")
             }
-            let items: [(position: Int, row: Int, bytes: [UInt8])] = stride(
-                from: 0, to: all.count, by: size
-            ).map {
-                (number(at: $0), number(at: $0 + 32), Array(all[$0 + 4..<$0 + size]))
-            }
+            let starts: [Int] = Array(stride(from: 0, to: all.count, by: size))
+            func placement(at start: Int) -> ArraySlice<UInt8> { all[start + 4..<start + size] }
             guard let root = Digest(bytes: mint.placementsRoot),
                 LogTree.root(
-                    of: items.map { ($0.position, LogHash.leaf($0.bytes)) },
+                    of: starts.map { (number(at: $0), placement(at: $0).leafHash) },
                     size: Int(mint.placementsCount), sharedPath: placementHashes) == root
             else { throw .placement(of: entry, "it is not under the receipt's root") }
-            let byRow: [Int: [UInt8]] = try records(of: Set(items.map(\.row)).sorted(), in: proven)
-            return try items.map { item throws(ProofFailure) in
+            let rows: [Int] = starts.map { number(at: $0 + 32) }
+            let byRow: [Int: ArraySlice<UInt8>] = try records(of: rows, in: proven)
+            return try zip(starts, rows).map { start, row throws(ProofFailure) in
                 guard
                     let read = PlacedRead(
-                        item.bytes, record: byRow[item.row] ?? [], entry: entry,
+                        placement(at: start), record: byRow[row] ?? [], entry: entry,
                         isAttested: mint.verification != nil)
                 else { throw .placement(of: entry, "not of its 48 bytes") }
                 return read
             }
         }
 
-        private func records(of rows: [Int], in proven: ProvenEntry) throws(ProofFailure) -> [Int:
-            [UInt8]]
+        /// - Parameter rows: in any order, and with repetitions.
+        private func records(of rows: [Int], in proven: ProvenEntry) throws(ProofFailure)
+            -> [Int: ArraySlice<UInt8>]
         {
+            let failure: ProofFailure = .placement(
+                of: entry, "its read is not under the body's root")
             var rest: ArraySlice<UInt8> = Array(records)[...]
-            var found: [[UInt8]] = []
-            while found.count < rows.count, let length = rest.popFirst().map(Int.init),
-                length <= rest.count
-            {
-                found.append(Array(rest.prefix(length)))
+            var found: [Int: ArraySlice<UInt8>] = Dictionary(minimumCapacity: rows.count)
+            var leaves: [(index: Int, hash: Digest)] = []
+            for row in rows.sorted() where leaves.last?.index != row {
+                guard let length = rest.popFirst().map(Int.init), length <= rest.count else {
+                    throw failure
+                }
+                let record: ArraySlice<UInt8> = rest.prefix(length)
+                found[row] = record
+                leaves.append((row, record.leafHash))
                 rest = rest.dropFirst(length)
             }
-            guard rest.isEmpty, found.count == rows.count,
-                let root = Digest(bytes: proven.body.readsRoot),
+            guard rest.isEmpty, let root = Digest(bytes: proven.body.readsRoot),
                 LogTree.root(
-                    of: zip(rows, found).map { ($0, LogHash.leaf($1)) },
-                    size: Int(proven.body.readsCount), sharedPath: recordHashes) == root
-            else { throw .placement(of: entry, "its read is not under the body's root") }
-            return Dictionary(uniqueKeysWithValues: zip(rows, found))
+                    of: leaves, size: Int(proven.body.readsCount), sharedPath: recordHashes) == root
+            else { throw failure }
+            return found
         }
     }
+}
+
+extension ArraySlice<UInt8> {
+    fileprivate var leafHash: Digest { withUnsafeBytes { LogHash.leaf($0) } }
 }
 
 extension ProofFailure {
