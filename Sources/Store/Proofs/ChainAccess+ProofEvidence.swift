@@ -68,7 +68,7 @@ extension ChainAccess {
             of: range.series, in: range.energy, limit: ProofDraft.itemLimit + 1)
         {
             let entry = try addEntry(LogIndex(unsigned(row[1])), &draft)
-            try draft.add(.init(series: range.series, offset: unsigned(row[0])), placedBy: entry)
+            try draft.add([.init(series: range.series, offset: unsigned(row[0]))], placedBy: entry)
             try collectAttestations(of: LogIndex(unsigned(row[2])), &draft)
         }
     }

@@ -1,6 +1,5 @@
 import Catalogue
 import Foundation
-import GRDB
 import Ledger
 import Primitives
 import Verifier
@@ -83,26 +82,6 @@ extension ChainAccess {
         }
     }
 
-    /// The placements from the one that contains an offset on, as offset, length, entry, device and
-    /// start.
-    private func placementRows(
-        of series: SeriesID, in energy: Range<UInt64>, limit: Int
-    ) throws -> [Row] {
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT offset, length, entry, device, start FROM placement
-                WHERE project = ?1 AND vintage = ?2 AND offset < ?4
-                    AND offset >= ifnull((SELECT max(offset) FROM placement
-                        WHERE project = ?1 AND vintage = ?2 AND offset <= ?3), 0)
-                ORDER BY offset LIMIT ?5
-                """)
-        statement.setUncheckedArguments([
-            series.project.sql, Int64(series.vintage), Int64(bitPattern: energy.lowerBound),
-            Int64(bitPattern: energy.upperBound), limit,
-        ])
-        return try Row.fetchAll(statement)
-    }
-
     private func missingPlacement() throws -> any Error {
         guard try base() != nil else { return StoreError.damaged("energy without a placement") }
         return ProofUnavailableError.historyNotHeld
@@ -113,28 +92,27 @@ extension ChainAccess {
             of: range.series, in: range.energy, limit: ProofDraft.itemLimit + 1)
         guard rows.count <= ProofDraft.itemLimit else { throw ProofUnavailableError.tooLarge }
         var covered = range.energy.lowerBound
-        var withdrawn: [LogIndex: [Row]] = [:]
-        for row in rows {
-            let offset = unsigned(row[0])
-            let end = offset + unsigned(row[1])
-            guard end > covered else { continue }
-            guard offset <= covered else { break }
-            covered = end
-            let (index, device) = (LogIndex(unsigned(row[2])), row[3] as Int64)
+        var byEntry: [LogIndex: [PlacementRow]] = [:]
+        for row in rows where row.end > covered {
+            guard row.offset <= covered else { break }
+            covered = row.end
             // Nobody generated what only completes a D-REC.
-            guard device != 0 else { continue }
-            let entry = try addEntry(index, &draft)
-            try draft.add(.init(series: range.series, offset: offset), placedBy: entry)
-            if device < 0 { withdrawn[index, default: []].append(row) }
+            if row.device != 0 { byEntry[row.entry, default: []].append(row) }
         }
         guard covered >= range.energy.upperBound else { throw try missingPlacement() }
-        for (index, rows) in withdrawn { try collectWithdrawals(of: rows, placedBy: index, &draft) }
+        for (index, rows) in byEntry.sorted(by: { $0.key < $1.key }) {
+            let entry: ProofDraft.Entry = try addEntry(index, &draft)
+            try draft.add(
+                rows.map { .init(series: range.series, offset: $0.offset) }, placedBy: entry)
+            let withdrawn: [PlacementRow] = rows.filter { $0.device < 0 }
+            if !withdrawn.isEmpty { try collectWithdrawals(of: withdrawn, placedBy: index, &draft) }
+        }
     }
 
     /// A withdrawal that skipped D-RECs is not in their history. The file needs it to show that
     /// a reading and its replacement are not both claimed.
     private func collectWithdrawals(
-        of placements: [Row], placedBy source: LogIndex, _ draft: inout ProofDraft
+        of placements: [PlacementRow], placedBy source: LogIndex, _ draft: inout ProofDraft
     ) throws {
         let intake = try message(ProtoIntakeValue.self, for: .intake(source))
         let others = (intake?.withdrawnBy ?? []).map { LogIndex($0) }
@@ -142,7 +120,7 @@ extension ChainAccess {
         guard !others.isEmpty else { return }
         let wanted = Set(
             try placements.compactMap {
-                try withdrawnRead(of: $0[3], placedBy: $0[2], at: $0[4])?.row
+                try withdrawnRead(of: $0.device, placedBy: $0.entry.sql, at: $0.start.sql)?.row
             })
         for index in others {
             let entry = try proofEntry(index)
@@ -162,13 +140,11 @@ extension ChainAccess {
     private func collectIssues(of range: DRECRange, _ draft: inout ProofDraft) throws {
         var next = range.energy.lowerBound
         while next < range.energy.upperBound {
-            guard
-                let row = try placementRows(of: range.series, in: next..<next + 1, limit: 1).first,
-                unsigned(row[0]) + unsigned(row[1]) > next
+            guard let row = try placementRows(of: range.series, in: next..<next + 1, limit: 1).first
             else { throw try missingPlacement() }
-            next = unsigned(row[0]) + unsigned(row[1])
-            guard row[3] as Int64 != 0 else { continue }
-            for issue in try addEntry(LogIndex(unsigned(row[2])), &draft).placedIssues
+            next = row.end
+            guard row.device != 0 else { continue }
+            for issue in try addEntry(row.entry, &draft).placedIssues
             where issue.series == range.series {
                 next = max(next, issue.offset + issue.length)
             }

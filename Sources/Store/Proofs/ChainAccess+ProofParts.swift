@@ -61,15 +61,16 @@ extension ChainAccess {
     /// - Returns: false if a device does not exist.
     func collectRevisions(of runs: [ClosedRange<UInt64>], _ draft: inout ProofDraft) throws -> Bool
     {
-        for device in runs.joined() {
-            let found = try leaves(
-                from: StateKey(.device, device, 0), upTo: StateKey(.device, device, .max),
-                limit: .max)
-            guard !found.isEmpty else { return false }
+        for run in runs {
+            let found: [StateLeaf] = try leaves(
+                from: StateKey(.device, run.lowerBound, 0),
+                upTo: StateKey(.device, run.upperBound, .max), limit: ProofDraft.leafLimit + 1)
             for leaf in found {
                 try draft.add(leaf.value, for: leaf.key)
                 draft.note(try decode(ProtoDeviceValue.self, leaf.value, leaf.key))
             }
+            // Devices are numbered without gaps.
+            guard found.last?.key.word0 == run.upperBound else { return false }
         }
         return true
     }

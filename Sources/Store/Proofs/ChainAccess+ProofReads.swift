@@ -14,8 +14,9 @@ extension ChainAccess {
     private struct EntryTrees {
         let placements: LogTree
         let readings: LogTree
-        let records: [[UInt8]]
-        let wanted: [(position: Int, row: Int, bytes: [UInt8])]
+        let rows: [ReadRow]
+        /// Ascending by position.
+        let wanted: [(position: Int, placement: Placement)]
     }
 
     private struct ReadStart: Hashable {
@@ -31,30 +32,41 @@ extension ChainAccess {
         guard placements.allSatisfy({ $0.readIndex < rows.count }) else {
             throw StoreError.damaged("placement of entry \(index)")
         }
-        var leaves = [[UInt8]](repeating: [], count: placements.count)
-        var records = [[UInt8]](repeating: [], count: rows.count)
-        for (position, placement) in placements.enumerated() {
-            placement.appendRecord(to: &leaves[position])
-        }
-        for (position, row) in rows.enumerated() { row.appendRecord(to: &records[position]) }
         let keys = draft.placements[index] ?? []
         return EntryTrees(
-            placements: LogTree(leafHashes: leaves.map { LogHash.leaf($0) }),
-            readings: LogTree(leafHashes: records.map { LogHash.leaf($0) }), records: records,
-            wanted: placements.enumerated().filter {
+            placements: Self.tree(of: placements) { $0.appendRecord(to: &$1) },
+            readings: Self.tree(of: rows) { $0.appendRecord(to: &$1) }, rows: rows,
+            wanted: zip(0..., placements).filter {
                 keys.contains(.init(series: $1.series, offset: $1.offset))
-            }.map { ($0, Int($1.readIndex), leaves[$0]) })
+            })
+    }
+
+    private static func tree<Item>(of items: [Item], write: (Item, inout [UInt8]) -> Void)
+        -> LogTree
+    {
+        var record: [UInt8] = []
+        return LogTree(
+            leafHashes: items.map { item in
+                record.removeAll(keepingCapacity: true)
+                write(item, &record)
+                return LogHash.leaf(record)
+            })
     }
 
     /// The placements that a file wants, with their reads.
     func proofReads(_ draft: ProofDraft) throws -> [ProofFile.Read] {
         let reads = try draft.placements.keys.flatMap { index in
             let trees = try trees(of: index, draft)
-            return trees.wanted.map { position, row, bytes in
-                ProofFile.Read(
+            return trees.wanted.map { position, placement in
+                let row: Int = Int(placement.readIndex)
+                var bytes: [UInt8] = []
+                placement.appendRecord(to: &bytes)
+                var record: [UInt8] = []
+                trees.rows[row].appendRecord(to: &record)
+                return ProofFile.Read(
                     entry: index.rawValue, position: UInt32(position), placement: Data(bytes),
                     placementInclusion: trees.placements.inclusionProof(of: position) ?? [],
-                    record: Data(trees.records[row]),
+                    record: Data(record),
                     recordInclusion: trees.readings.inclusionProof(of: row) ?? [])
             }
         }
@@ -66,16 +78,23 @@ extension ChainAccess {
     func proofGroups(_ draft: ProofDraft) throws -> [ProofFile.ReadGroup] {
         try draft.placements.keys.sorted().map { index in
             let trees = try trees(of: index, draft)
-            let rows = Set(trees.wanted.map(\.row)).sorted()
+            var placements: [UInt8] = []
+            for (position, placement) in trees.wanted {
+                placements.append(bigEndian: UInt32(position))
+                placement.appendRecord(to: &placements)
+            }
+            var rows: [Int] = []
+            var records: [UInt8] = []
+            for row in trees.wanted.map({ Int($1.readIndex) }).sorted() where row != rows.last {
+                rows.append(row)
+                let start: Int = records.count
+                trees.rows[row].appendRecord(to: &records)
+                records.insert(UInt8(records.count - start), at: start)
+            }
             return ProofFile.ReadGroup(
-                entry: index.rawValue,
-                placements: Data(
-                    trees.wanted.flatMap {
-                        withUnsafeBytes(of: UInt32($0.position).bigEndian, Array.init) + $0.bytes
-                    }),
+                entry: index.rawValue, placements: Data(placements),
                 placementHashes: trees.placements.sharedPath(of: trees.wanted.map(\.position)),
-                records: Data(
-                    rows.flatMap { [UInt8(trees.records[$0].count)] + trees.records[$0] }),
+                records: Data(records),
                 recordHashes: trees.readings.sharedPath(of: rows))
         }
     }
@@ -155,46 +174,33 @@ extension ChainAccess {
                 SELECT end, row FROM \(ReadTable.ofDevice) AND \(ReadTable.starts(by: "?2"))
                 \(ReadTable.latestFirst) LIMIT 1
                 """)
-        let cursor: RowCursor = try Row.fetchCursor(
-            db,
-            sql: """
-                SELECT offset, length, device, start, entry FROM placement
-                WHERE project = ? AND vintage = ? AND offset >= ? AND offset < ? ORDER BY offset
-                """,
-            arguments: [
-                series.project.sql, Int64(series.vintage), Int64(bitPattern: first),
-                Int64(bitPattern: end),
-            ]
-        )
-        return try Array(
-            cursor.map { row in
-                let device: Int64 = row[2]
-                let read: ReadEnd?
-                if device < 0 {
-                    read = try withdrawnRead(of: device, placedBy: row[4], at: row[3])
-                        .map { ($0.window.end, $0.row) }
-                } else if let known = stated[
-                    ReadStart(device: UInt64(device), start: unsigned(row[3]))]
-                {
-                    read = known
-                } else {
-                    reads.setUncheckedArguments([device, row[3] as Int64])
-                    read = try Row.fetchOne(reads).map {
-                        (Timestamp(unsigned($0[0])), UInt32(truncatingIfNeeded: unsigned($0[1])))
-                    }
+        return try placementRows(of: series, in: first..<end).map { row in
+            let start: Timestamp = row.start
+            let read: ReadEnd?
+            if row.device < 0 {
+                read = try withdrawnRead(of: row.device, placedBy: row.entry.sql, at: start.sql)
+                    .map { ($0.window.end, $0.row) }
+            } else if let known = stated[
+                ReadStart(device: UInt64(row.device), start: start.rawValue)]
+            {
+                read = known
+            } else {
+                reads.setUncheckedArguments([row.device, start.sql])
+                read = try Row.fetchOne(reads).map {
+                    (Timestamp(unsigned($0[0])), UInt32(truncatingIfNeeded: unsigned($0[1])))
                 }
-                guard let read else {
-                    guard try base() != nil else {
-                        throw StoreError.damaged("placement without a read")
-                    }
-                    throw ProofUnavailableError.historyNotHeld
+            }
+            guard let read else {
+                guard try base() != nil else {
+                    throw StoreError.damaged("placement without a read")
                 }
-                let start = Timestamp(unsigned(row[3]))
-                let newYear = CivilDay(year: CivilDay(start).year + 1, month: 1, day: 1)?.start
-                let end = whole.contains(read.row) ? read.end : min(newYear ?? read.end, read.end)
-                return Placement(
-                    series: series, offset: unsigned(row[0]), length: unsigned(row[1]),
-                    readIndex: read.row, start: start, end: end)
-            })
+                throw ProofUnavailableError.historyNotHeld
+            }
+            let newYear = CivilDay(year: CivilDay(start).year + 1, month: 1, day: 1)?.start
+            let end = whole.contains(read.row) ? read.end : min(newYear ?? read.end, read.end)
+            return Placement(
+                series: series, offset: row.offset, length: row.length, readIndex: read.row,
+                start: start, end: end)
+        }
     }
 }

@@ -26,7 +26,7 @@ struct ProofDraft {
     static let entryLimit = 2_000
     static let itemLimit = 10_000
     /// More leaves fit no file once their paths are added.
-    private static let leafLimit = 30_000
+    static let leafLimit = 30_000
     /// The most bytes of transactions whose readings are hashed again for one file.
     private static let transactionBytes = 12 * 1_024 * 1_024
     /// The least that a file's member names and paths add to an entry, a leaf or a read.
@@ -65,14 +65,16 @@ struct ProofDraft {
         guard leaves.count <= ProofDraft.leafLimit else { throw ProofUnavailableError.tooLarge }
     }
 
-    mutating func add(_ key: PlacementKey, placedBy entry: Entry) throws {
+    mutating func add(_ keys: [PlacementKey], placedBy entry: Entry) throws {
         let index = LogIndex(entry.part.index)
         if placements[index] == nil { hashedBytes += entry.byteCount }
-        guard placements[index, default: []].insert(key).inserted else { return }
-        placementCount += 1
-        // Its two records, and about half of the hashes on their two paths.
+        let known: Int = placements[index, default: []].count
+        placements[index, default: []].formUnion(keys)
+        let added: Int = placements[index, default: []].count - known
+        placementCount += added
+        // For each, its two records, and about half of the hashes on their two paths.
         let levels = UInt32.bitWidth - (entry.body.readsCount / 2).leadingZeroBitCount
-        try spend(81 + levels * Digest.byteCount)
+        try spend(81 + levels * Digest.byteCount, times: added)
         guard placementCount <= ProofDraft.itemLimit, hashedBytes <= ProofDraft.transactionBytes
         else { throw ProofUnavailableError.tooLarge }
     }
@@ -82,8 +84,8 @@ struct ProofDraft {
         version = max(version, value.proofVersion)
     }
 
-    private mutating func spend(_ bytes: Int) throws {
-        bytesLeft -= ProofDraft.leastItemBytes + bytes / 3 * 4
+    private mutating func spend(_ bytes: Int, times: Int = 1) throws {
+        bytesLeft -= times * (ProofDraft.leastItemBytes + bytes / 3 * 4)
         guard bytesLeft >= 0 else { throw ProofUnavailableError.tooLarge }
     }
 }
