@@ -147,6 +147,8 @@ package protocol LedgerGateway: Sendable {
     ) async throws -> [ReservedDevice]?
     /// The reservations that a device is given to and that are not over, the earliest first.
     func promises(of device: DeviceID) async throws -> [DevicePromise]
+    /// The devices that are suspended, or whose owners are, ascending.
+    func suspended(among devices: DeviceRanges) async throws -> [DeviceID]
     /// Devices that can be reserved, as many as one reservation asks for.
     func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection
     /// Available D-RECs of an account that are wholly of some origin: the oldest first.

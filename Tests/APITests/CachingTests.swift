@@ -67,6 +67,7 @@ import Verifier
         table["/v1/inspections/{id}/visits"] = ("/v1/inspections/15/visits", forAMoment)
         table["/v1/proposals/{id}"] = ("/v1/proposals/3", forAMoment)
         table["/v1/inspected-energy"] = ("/v1/inspected-energy?ranges=DREC101-2021-1", forAMoment)
+        table["/v1/suspended-devices"] = ("/v1/suspended-devices?devices=D1", forAMoment)
         table["/v1/recall-plan"] = ("/v1/recall-plan?devices=D1", forAMoment)
         table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
         for (kind, id) in [

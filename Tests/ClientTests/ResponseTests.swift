@@ -52,6 +52,7 @@ struct ResponseTests {
             AnyResource(.fleet(FleetQuery(scope))),
             AnyResource(list: .keys([key])),
             AnyResource(list: .readSummaries(of: [entry])),
+            AnyResource(.suspended(among: DeviceRanges([device]))),
             AnyResource(.totals),
             AnyResource(.statistics),
             AnyResource(list: .accounts(country: country)),
@@ -174,6 +175,16 @@ struct ResponseTests {
             let device: V1.Device = try CanonicalJSON.object(members).decoded()
             #expect((device.meterClaimedUntil == nil) == (value == nil))
         }
+    }
+
+    @Test("Arrays of numbers take large ones as strings, and refuse what does not fit")
+    func numbers() throws {
+        let json: CanonicalJSON = [[0, "18446744073709551615"], []]
+        #expect(try json.decoded(as: [[UInt64]].self) == [[0, .max], []])
+        #expect(throws: UnexpectedJSON.self) { try json.decoded(as: [[Int64]].self) }
+        let negative: CanonicalJSON = [-1]
+        #expect(try negative.decoded(as: [Int].self) == [-1])
+        #expect(throws: UnexpectedJSON.self) { try negative.decoded(as: [UInt64].self) }
     }
 
     private let lot: [String: CanonicalJSON] = [

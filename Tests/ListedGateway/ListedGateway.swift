@@ -174,6 +174,8 @@ extension ListedGateway {
 
     package func reading(claim id: Digest) async throws -> ReadRecord? { nil }
 
+    package func suspended(among devices: DeviceRanges) async throws -> [DeviceID] { [] }
+
     /// A search by size pauses behind the first device, and then finds the second.
     package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection {
         var selection = DeviceSelection()

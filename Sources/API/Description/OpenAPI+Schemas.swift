@@ -60,7 +60,7 @@ extension OpenAPI {
         AuthoritySetRecord.fields.type, AuthorityChange.fields.type,
         AuthorityJoinsRecord.fields.type, DoubleVoteRecord.fields.type,
         ReservationRecord.fields.type, ReservedMonth.fields.type, ReservedDevice.fields.type,
-        DevicePromise.fields.type, ReadSummary.fields.type,
+        DevicePromise.fields.type, ReadSummary.fields.type, PublicRoutes.suspendedDevices.type,
         ReviewRecord.fields.type, DeviceSelection.fields.type,
         VerificationRecord.fields.type, AttestorRecord.fields.type, OfferRecord.fields.type,
         CertificateRecord.fields.type, ProgrammeRecord.fields.type, GranuleRecord.fields.type,

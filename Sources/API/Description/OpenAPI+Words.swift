@@ -64,6 +64,7 @@ extension OpenAPI {
         "devices": "The devices whose readings are false.",
         "start": "Only readings that start from then on: a second of Unix time.",
         "end": "Only readings that start before then: a second of Unix time.",
+        "/v1/suspended-devices devices": "Up to 10,000 devices to check.",
         "/v1/recall-plan document": "Only energy that was issued before this case.",
         "sale": "Searches this sale's escrow instead.",
         "without": "Leaves out the energy of these devices.",

@@ -1,5 +1,6 @@
 import Catalogue
 import Gateway
+import Ledger
 import Primitives
 
 extension RequestParameters {
@@ -11,6 +12,16 @@ extension RequestParameters {
             let ids = parts.prefix(limit).compactMap { form.read(String($0)) }
             return ids.count == parts.count ? ids : nil
         }
+    }
+
+    /// The required parameter `devices`.
+    func devices() throws -> DeviceRanges {
+        guard let devices = DeviceRanges(parameter("devices") ?? ""),
+            devices.count <= LedgerLimits.devicesPerRecall
+        else {
+            throw Problem.badParameter("devices", wanted: "up to 10,000 devices, such as D5..9,D12")
+        }
+        return devices
     }
 }
 

@@ -8,7 +8,15 @@ extension PublicRoutes {
     /// A page of summaries ends after this many readings, which bounds the work of one request.
     private static let readsPerPage = 2 * LedgerLimits.readsPerTransaction
 
+    static let suspendedDevices: Fields<[DeviceID]> = Fields("SuspendedDevices") {
+        Field("devices", .list(.device)) { $0.map(\.rawValue) }
+    }
+
     func addLookups(to table: inout RouteTable) {
+        table.read(
+            "/v1/suspended-devices", "The `devices` that are suspended, or whose owners are.",
+            as: Self.suspendedDevices, taking: ["devices"]
+        ) { try await gateway.suspended(among: $0.devices()) }
         table.list(
             "/v1/keys", "The keys that `ids` names.", of: KeyRecord.fields, taking: ["ids"]
         ) { asked in

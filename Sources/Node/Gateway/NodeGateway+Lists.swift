@@ -1,5 +1,5 @@
 package import Catalogue
-import Ledger
+package import Ledger
 package import Primitives
 import Store
 
@@ -51,6 +51,10 @@ extension NodeGateway {
 
     package func promises(of device: DeviceID) async throws -> [DevicePromise] {
         try await readNow { try $0.promises(of: device, at: $1) }
+    }
+
+    package func suspended(among devices: DeviceRanges) async throws -> [DeviceID] {
+        try await read { try $0.suspended(among: devices) }
     }
 
     package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection {

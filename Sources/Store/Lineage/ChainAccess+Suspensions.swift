@@ -1,7 +1,7 @@
 import Catalogue
 import GRDB
-import Ledger
-import Primitives
+package import Ledger
+package import Primitives
 import Wire
 
 extension ChainAccess {
@@ -17,6 +17,27 @@ extension ChainAccess {
         ).map(\.key.word1)
     }
 
+    /// The devices that are suspended, or whose owners are, ascending.
+    package func suspended(among devices: DeviceRanges) throws -> [DeviceID] {
+        let checksDevices: Bool = try hasSuspendedDevices()
+        let checksOwners: Bool = try hasSuspendedAccounts()
+        var owners: [UInt64: Bool] = [:]
+        return try devices.devices.filter { id in
+            if checksDevices, try suspension(of: .device(id)) != nil { return true }
+            guard checksOwners, let owner = try outline(of: id, at: .maximum)?.owner else {
+                return false
+            }
+            if owners[owner] == nil {
+                owners[owner] = try account(AccountID(owner))?.status == .suspended
+            }
+            return owners[owner] == true
+        }
+    }
+
+    private func hasSuspendedAccounts() throws -> Bool {
+        try run(.accountStatus, UInt64(ProtoAccountStatus.suspended.rawValue)).seek(0) != nil
+    }
+
     /// Notes on the D-RECs whose device or producer is suspended now.
     func suspendedSources(of range: DRECRange) throws -> [Standing.Fact] {
         try drecs(in: range, from: suspendedDevices()).map { .note(.deviceSuspended, $0) }
@@ -27,8 +48,7 @@ extension ChainAccess {
         func isSuspended(_ owner: UInt64?) throws -> Bool {
             try owner.flatMap { try account(AccountID($0)) }?.status == .suspended
         }
-        let status: UInt64 = UInt64(ProtoAccountStatus.suspended.rawValue)
-        guard try run(.accountStatus, status).seek(0) != nil,
+        guard try hasSuspendedAccounts(),
             let project = try message(ProtoProjectValue.self, for: .project(range.series.project))
         else { return [] }
         guard project.kind == .reservation else {

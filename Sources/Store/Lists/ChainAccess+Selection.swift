@@ -150,7 +150,7 @@ extension ChainAccess {
         }
     }
 
-    private func outline(of id: DeviceID, at time: Timestamp) throws -> DeviceOutline? {
+    func outline(of id: DeviceID, at time: Timestamp) throws -> DeviceOutline? {
         try withLast(
             atOrBefore: .device(id, effective: time.rawValue), downTo: .device(id, effective: 0)
         ) { DeviceOutline(leaf: $0) }

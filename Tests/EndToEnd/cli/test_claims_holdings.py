@@ -142,6 +142,19 @@ class ClaimHoldingsTests(ClaimNetwork):
         self.assertIn("suspended", str(self.planned["warnings"]))
         self.assertEqual(serials(self.redemptions()), ["19..22"])
 
+    def test_the_node_names_the_devices_that_are_suspended_or_whose_owner_is(self):
+        first, second = self.plant("first"), self.plant("second")
+        self.owner = self.account("developer")
+        third = self.plant("third")
+        path = f"/v1/suspended-devices?devices={first},{second},{third},D9999"
+        self.assertEqual(self.get(path), {"devices": []})
+        self.drec("device", "suspend", second, "--reason", "other", *self.initiative)
+        self.assertEqual(self.get(path), {"devices": [second]})
+        self.drec("account", "suspend", self.owner[3], "--reason", "other", *self.initiative)
+        self.assertEqual(self.get(path), {"devices": [second, third]})
+        for query in "", "?devices=D0", "?devices=D1..10000,D10002":
+            self.assertEqual(self.network.get("/v1/suspended-devices" + query)[0], 400, query)
+
     def test_energy_that_is_doubted_after_redeeming_is_left_out_until_the_suspension_ends(self):
         devices = {}
         for name, energy in ("before", 2500), ("suspect", 3000), ("after", 4500):

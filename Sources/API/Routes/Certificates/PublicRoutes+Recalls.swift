@@ -15,17 +15,11 @@ extension PublicRoutes {
             "/v1/recall-plan", "The D-RECs that a recall of the readings of `devices` must name.",
             as: RecallScope.fields, taking: ["devices", "start", "end", "document"]
         ) { asked in
-            guard let devices = DeviceRanges(asked.parameter("devices") ?? ""),
-                devices.count <= LedgerLimits.devicesPerRecall
-            else {
-                throw Problem.badParameter(
-                    "devices", wanted: "up to 10,000 devices, such as D5..9,D12")
-            }
             func time(_ name: String) throws -> Timestamp? {
                 try asked.value(name, .number).map { min(Timestamp($0), .maximum) }
             }
             var readings: FalseReadings = try FalseReadings(
-                of: devices, from: time("start"), until: time("end"))
+                of: asked.devices(), from: time("start"), until: time("end"))
             readings.document = try asked.value("document", .entry)
             return try await gateway.scope(of: readings)
         }
