@@ -37,6 +37,7 @@ extension [DoubtedRun] {
 
     /// The watt-hours of a series' first run that ends after an offset.
     func energy(after offset: UInt64, in series: SeriesID) -> Range<UInt64>? {
+        guard !isEmpty else { return nil }
         let index: Int = partitionPoint { ($0.series, $0.energy.upperBound) <= (series, offset) }
         return index < count && self[index].series == series ? self[index].energy : nil
     }

@@ -58,23 +58,33 @@ package struct ClaimTally: Sendable {
     package mutating func add(
         _ statement: ProofStatement, _ devices: ProvedDevices, planned: String? = nil
     ) throws(ClaimFailure) -> [ProvedEnergy] {
-        guard
-            statement.kilowattHours <= (ClaimLimits.wattHours - wattHours) / Int(WattHours.perDREC)
-        else { throw ClaimFailure(.proofs, "too much energy") }
-        wattHours += Int(statement.kilowattHours * WattHours.perDREC)
+        try note(
+            kilowattHours: statement.kilowattHours, statement.certificates,
+            statement.registryRetirements)
         if planned == nil { try noteRedemptions(of: statement) }
-        for one in statement.certificates where one.issued != nil {
-            certificates["\(one.run)"] = .init(
-                run: "\(one.run)", registry: one.registry, block: one.block, number: "\(one.number)"
-            )
-        }
-        for one in statement.registryRetirements { retirements["\(one.run)"] = one.id }
         return try devices.energy(of: statement, without: doubted).filter { energy in
             if let planned { return add(energy, location: planned, isBound: true) }
             guard let redemption = redemptions[energy.entry], !contributions.contains(energy.entry)
             else { return add(energy, location: "", isBound: true) }
             return add(energy, location: redemption.location, isBound: redemption.bound)
         }
+    }
+
+    /// Counts some D-RECs and their registries' records, before their energy is added.
+    mutating func note(
+        kilowattHours: UInt64, _ certified: [ProofStatement.Certificate],
+        _ retired: [ProofStatement.RegistryRetirement]
+    ) throws(ClaimFailure) {
+        guard kilowattHours <= (ClaimLimits.wattHours - wattHours) / Int(WattHours.perDREC) else {
+            throw ClaimFailure(.proofs, "too much energy")
+        }
+        wattHours += Int(kilowattHours * WattHours.perDREC)
+        for one in certified where one.issued != nil {
+            certificates["\(one.run)"] = .init(
+                run: "\(one.run)", registry: one.registry, block: one.block, number: "\(one.number)"
+            )
+        }
+        for one in retired { retirements["\(one.run)"] = one.id }
     }
 
     /// - Returns: whether the energy is eligible.

@@ -106,7 +106,7 @@ package struct ClaimAudit {
         if let entry = tally.missing.filter({ $0.value != 0 }).keys.min() {
             throw ClaimFailure(.proofs, "the proofs do not cover redemption \(entry)")
         }
-        guard used.count == devices.revisions.count else {
+        guard used.count == devices.count else {
             throw ClaimFailure(.proofs, "a device has no reading in the proofs")
         }
         var report: ClaimReport = ClaimReport(tally, declared)

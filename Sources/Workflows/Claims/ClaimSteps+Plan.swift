@@ -133,9 +133,12 @@ private struct Planner {
                     && (years[0]...years[1]).contains(Int($0.series.vintage))
             }
             var selector: MarketSelector = MarketSelector(market)
+            var proved: HeldEnergy = HeldEnergy()
             try await loader.forEachPart(of: held.merged) { statement in
                 try await checkDevices(of: statement)
-                selector.add(try loader.devices.energy(of: statement), without: suspended)
+                let energy: [ProvedEnergy] = try loader.devices.energy(of: statement)
+                selector.add(energy, without: suspended)
+                proved.add(energy, of: statement)
             }
             let (ranges, score) = selector.select()
             notToContribute += selector.eligible
@@ -143,7 +146,9 @@ private struct Planner {
                 .init(
                     countries: market.members.sorted(), kilowattHours: ranges.kilowattHours,
                     score: score, excluded: selector.excluded))
-            try await take(ranges, location: market.location, isContribution: false)
+            chosenDevices.formUnion(try proved.count(ranges, in: &tally, location: market.location))
+            try await count(ranges.subtracting(proved.ranges), location: market.location)
+            addRedemptions(of: ranges, location: market.location, isContribution: false)
         }
         return found
     }
@@ -168,18 +173,18 @@ private struct Planner {
             let before: Int = notToContribute.count
             try await loader.forEachPart(of: chosen) { try await checkDevices(of: $0) }
             if notToContribute.count == before {
-                return try await take(
-                    chosen, location: tally.markets[0].location, isContribution: true)
+                try await count(chosen, location: "")
+                return addRedemptions(
+                    of: chosen, location: tally.markets[0].location, isContribution: true)
             }
         }
     }
 
     private mutating func checkDevices(of statement: ProofStatement) async throws {
-        let new: Set<DeviceID> = Set(statement.sources.map(\.device)).filter {
-            checked.insert($0).inserted
-        }
+        let new: [DeviceID] = statement.sourceDevices.filter { checked.insert($0).inserted }
         try await loader.load(devices: new)
         suspended.formUnion(try await client.suspended(among: new))
+        guard !suspended.isEmpty else { return }
         notToContribute +=
             statement.sources.filter { suspended.contains($0.device) }.compactMap {
                 DRECRange(
@@ -188,12 +193,15 @@ private struct Planner {
             }.merged
     }
 
+    /// - Parameter location: empty for a contribution.
+    private mutating func count(_ ranges: [DRECRange], location: String) async throws {
+        chosenDevices.formUnion(try await loader.count(ranges, in: &tally, planned: location))
+    }
+
     /// Divides ranges into transactions within the ledger's limits.
-    private mutating func take(_ ranges: [DRECRange], location: String, isContribution: Bool)
-        async throws
-    {
-        chosenDevices.formUnion(
-            try await loader.count(ranges, in: &tally, planned: isContribution ? "" : location))
+    private mutating func addRedemptions(
+        of ranges: [DRECRange], location: String, isContribution: Bool
+    ) {
         var pieces: ArraySlice<DRECRange> = lots.map(\.range).intersecting(ranges)[...]
         while case let batch = Array(
             Array(pieces.prefix(LedgerLimits.lotsConsumedPerTransaction)).merged.prefix(
@@ -205,20 +213,6 @@ private struct Planner {
                     kilowattHours: batch.kilowattHours, ranges: batch.map(\.description)))
             pieces = pieces.drop { ($0.series, $0.last) <= (last.series, last.last) }
         }
-    }
-}
-
-extension NodeClient {
-    /// The devices that are suspended, or whose owners are.
-    func suspended(among ids: some Sequence<DeviceID>) async throws -> [DeviceID] {
-        var found: [DeviceID] = []
-        for batch in Array(ids).batched(upTo: LedgerLimits.devicesPerTransaction) {
-            let all: [DeviceID: V1.Device] = try await devices(batch)
-            let owners: [AccountID: V1.Account] = try await accounts(all.values.map(\.owner))
-            found +=
-                all.filter { $1.suspension != nil || owners[$1.owner]?.status == .suspended }.keys
-        }
-        return found
     }
 }
 

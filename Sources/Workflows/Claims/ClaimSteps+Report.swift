@@ -132,14 +132,13 @@ extension ClaimSteps {
         )
         try await loader.forEachPart(of: content.redemptions.flatMap(\.ranges).merged) {
             statement in
-            devices.formUnion(statement.sources.map(\.device))
+            devices.formUnion(statement.sourceDevices)
             countries.formUnion(statement.projects.map(\.country))
         }
-        try await loader.load(devices: devices)
+        let ascending: [DeviceID] = devices.sorted()
+        try await loader.load(devices: ascending)
         if content.isRecorded { try await loader.load(.claims(file.digests, of: account)) }
-        let suspended: [String] = try await client.suspended(among: devices).sorted().map {
-            "\($0)"
-        }
+        let suspended: [String] = try await client.suspended(among: ascending).map { "\($0)" }
         let warning: Phrase = Phrase(
             """
             These devices or their owners are suspended: {devices}. The report leaves out the \
@@ -159,14 +158,12 @@ extension ClaimSteps {
 
     private func projects(with devices: ProvedDevices) async throws -> [Declarations.Project] {
         var pages: [V1.Listing] = []
-        for owner in Set(devices.revisions.values.compactMap(\.last?.owner)).sorted() {
+        for owner in devices.owners.sorted() {
             var query: MarketQuery = MarketQuery()
             (query.sellers, query.order) = ([owner], .newest)
             pages += try await client.listings(query).map(\.value).filter {
                 $0.offer == nil
-                    && DeviceRanges(kept: $0.devices).devices.contains {
-                        devices.revisions[$0] != nil
-                    }
+                    && DeviceRanges(kept: $0.devices).devices.contains(where: devices.contains)
             }
         }
         return pages.compactMap { page in

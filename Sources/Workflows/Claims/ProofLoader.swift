@@ -37,9 +37,9 @@ final class ProofLoader {
         }
     }
 
-    func load(devices ids: some Sequence<DeviceID>) async throws {
-        let new: [DeviceID] = Set(ids).filter { devices.revisions[$0] == nil }.sorted()
-        for batch in new.batched(upTo: Self.devicesPerPart) {
+    /// - Parameter ids: ascending, and each once.
+    func load(devices ids: [DeviceID]) async throws {
+        for batch in devices.missing(among: ids).batched(upTo: Self.devicesPerPart) {
             for runs in DeviceRanges(batch).runs.batched(upTo: ProofSubject.rangeLimit) {
                 devices.add(try await load(.devices(runs)))
             }
@@ -54,8 +54,9 @@ final class ProofLoader {
     {
         var found: Set<DeviceID> = []
         try await forEachPart(of: ranges) { statement in
-            found.formUnion(statement.sources.map(\.device))
-            try await load(devices: statement.sources.map(\.device))
+            let ids: [DeviceID] = statement.sourceDevices
+            found.formUnion(ids)
+            try await load(devices: ids)
             try tally.add(statement, devices, planned: planned)
         }
         return found

@@ -114,7 +114,8 @@ class ClaimNetwork(AttestedNetwork):
         self.planned = self.plan(lines, *options, **layout)
         self.drec(*self.redeeming)
         report = self.report()
-        for name in ("claim", "total", "markets", "eligible", "contribution", "unbound", "leftOut", "origins"):
+        for name in ("claim", "total", "markets", "eligible", "contribution", "unbound", "leftOut", "origins",
+                     "devices", "series", "certificates"):
             self.assertEqual(self.planned["forecast"][name], report[name], name)
         return report
 
