@@ -135,6 +135,8 @@ package protocol LedgerGateway: Sendable {
     func count<Item: Listed>(_ query: ListQuery<Item>, upTo limit: Int) async throws -> ListCount
     /// An item of a list by its number; nil where there is none.
     func item<Item: NumberedItem>(_ number: UInt64) async throws -> Item?
+    /// Several items in the order of their numbers. Unknown numbers are omitted.
+    func items<Item: NumberedItem>(_ numbers: [UInt64]) async throws -> [Item]
     /// The reads of an entry in the order of its rows, as the rules took them, from a row on; nil
     /// where the node does not hold the entry.
     func reads(by entry: LogIndex, from row: Int, limit: Int) async throws -> [ReadRecord]?
@@ -226,6 +228,14 @@ package protocol LedgerGateway: Sendable {
 
 /// Items of lists by their ids.
 extension LedgerGateway {
+    package func items<Item: NumberedItem>(_ numbers: [UInt64]) async throws -> [Item] {
+        var found: [Item] = []
+        for number in numbers {
+            if let item: Item = try await item(number) { found.append(item) }
+        }
+        return found
+    }
+
     package func account(_ id: AccountID) async throws -> AccountRecord? {
         try await item(id.rawValue)
     }

@@ -33,11 +33,8 @@ extension LedgerGateway {
         guard let ids else { return source(query) }
         let numbers = Set(ids.map(\.rawValue)).sorted()
         return ListSource(fetch: { position, limit in
-            var found: [Item] = []
-            for number in numbers where number > position ?? 0 && found.count <= limit {
-                if let item: Item = try await item(number), query.takes(item) { found.append(item) }
-            }
-            return ListPage(found, limit: limit, position: \.position)
+            let found: [Item] = try await items(numbers.filter { $0 > position ?? 0 })
+            return ListPage(found.filter(query.takes), limit: limit, position: \.position)
         })
     }
 }

@@ -20,6 +20,12 @@ extension NodeGateway {
         try await readNow { try $0.item(number, at: $1) }
     }
 
+    package func items<Item: NumberedItem>(_ numbers: [UInt64]) async throws -> [Item] {
+        try await readNow { access, time in
+            try numbers.compactMap { number -> Item? in try access.item(number, at: time) }
+        }
+    }
+
     package func reads(
         by entry: LogIndex, from row: Int, limit: Int
     ) async throws -> [ReadRecord]? {
