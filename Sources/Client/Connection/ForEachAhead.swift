@@ -15,6 +15,7 @@ package func forEachAhead<Item: Sendable, Value: Sendable>(
                 fetched[done] = value
             }
             if let value = fetched.removeValue(forKey: place) { try await take(item, value) }
+            WorkProgress.current?.report(place + 1, of: items.count)
         }
     }
 }

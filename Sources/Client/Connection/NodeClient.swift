@@ -8,6 +8,8 @@ package struct NodeClient: Sendable {
     package let publicURL: String
     package let memberURL: String
     package let clock: WallClock
+    /// Set if the node runs in this process.
+    package var localSurvey: (any DeviceSurvey)?
     let transport: any NodeTransport
     /// Receives progress messages for the terminal.
     let note: @Sendable (String) -> Void

@@ -15,11 +15,6 @@ package struct ReservationAnswers: Sendable {
         self.channel = channel
     }
 
-    /// The account's devices that are asked for.
-    package func asked(by entry: LogIndex) async throws -> [V1.ReservedDevice] {
-        try await signer.client.all(.reservedDevices(of: entry, owner: signer.account))
-    }
-
     /// The devices that an answer is about.
     ///
     /// - Throws: a refusal before any of several transactions is signed. The ledger itself takes a
@@ -27,61 +22,59 @@ package struct ReservationAnswers: Sendable {
     package func checked(_ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool) async throws
         -> DeviceRanges
     {
-        let all = try await asked(by: entry)
-        let meant = all.filter { chosen?.contains($0.device) ?? !$0.given }
-        func devices(where test: (V1.ReservedDevice) -> Bool) -> DeviceRanges {
-            DeviceRanges(meant.filter(test).map(\.device))
+        let asked: RequestedDevices = try await signer.client.survey.requested(
+            of: signer.account, by: entry)
+        let own: DeviceRanges = asked.all.filter {
+            chosen?.contains($0) ?? !asked.given.contains($0)
         }
         func refusal(_ sentences: Phrase?...) -> ClientFailure {
             .refused(Phrase(sentences: sentences.compactMap(\.self)))
         }
         let release = Phrase("Only the buyer can release them.")
-        guard chosen != nil || !all.isEmpty else {
+        guard chosen != nil || asked.all.count > 0 else {
             throw refusal(
                 Phrase(
                     "The reservation asks for no device of {account}.",
                     ["account": "\(signer.account)"]))
         }
-        guard chosen != nil || !meant.isEmpty else {
+        guard chosen != nil || own.count > 0 else {
             throw refusal(
                 Phrase(
                     "All requested devices of {account} are already committed.",
                     ["account": "\(signer.account)"]), declined ? release : nil)
         }
-        let own = DeviceRanges(meant.map(\.device))
         if let others = chosen?.removing(own), others.count > 0 {
             throw refusal(
                 Phrase(
                     "These devices are not yours, or not asked for: {devices}.",
                     ["devices": others.text]))
         }
-        let given = devices(where: \.given)
+        let given = own.intersection(asked.given)
         if declined, given.count > 0 {
             throw refusal(
                 Phrase("These devices are already committed: {devices}.", ["devices": given.text]),
                 release)
         }
-        if !declined { try requireFree(meant) }
+        if !declined { try requireFree(own, among: asked) }
         return chosen ?? own
     }
 
-    private func requireFree(_ devices: [V1.ReservedDevice]) throws {
-        func named(_ test: (V1.ReservedDevice) -> Bool) -> String? {
-            devices.contains(where: test)
-                ? DeviceRanges(devices.filter(test).map(\.device)).text : nil
+    private func requireFree(_ devices: DeviceRanges, among asked: RequestedDevices) throws {
+        func named(_ others: DeviceRanges) -> String? {
+            devices.overlaps(others) ? devices.intersection(others).text : nil
         }
-        let promised: Phrase? = named(\.promised).map {
+        let promised: Phrase? = named(asked.promised).map {
             Phrase(
                 """
                 These devices are promised to another buyer or an attested project in \
                 that time: {devices}.
                 """, ["devices": $0])
         }
-        let suspended: Phrase? = named { $0.suspended == true }.map {
+        let suspended: Phrase? = named(asked.suspended).map {
             Phrase("These devices are suspended: {devices}.", ["devices": $0])
         }
         guard promised != nil || suspended != nil else { return }
-        let free: Phrase? = named(\.canBeCommitted).map {
+        let free: Phrase? = named(asked.free).map {
             Phrase("You can commit {devices}.", ["devices": $0])
         }
         throw ClientFailure.refused(
@@ -96,9 +89,9 @@ package struct ReservationAnswers: Sendable {
         _ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool
     ) async throws -> UInt64 {
         let all = Array(try await checked(entry, chosen, declined: declined).devices)
-        let step = LedgerLimits.devicesPerTransaction
-        for start in stride(from: 0, to: all.count, by: step) {
-            let part = DeviceRanges(all[start..<min(start + step, all.count)])
+        try await WorkProgress.forEach(all.batched(upTo: LedgerLimits.devicesPerTransaction)) {
+            batch in
+            let part = DeviceRanges(batch)
             _ = try await signer.submit(
                 .answerReservation(
                     .with {

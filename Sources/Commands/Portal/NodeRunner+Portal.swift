@@ -30,7 +30,8 @@ extension NodeRunner {
         let chain: StoredChain = StoredChain(
             network: host.gateway.network.hash, store: store, registry: profiles)
         let context: PortalContext = try PortalFiles.open(
-            configuration, shares: ports.shares, logger: logger)
+            configuration, shares: ports.shares,
+            survey: StoredSurvey(store: store, clock: .command), logger: logger)
         if configuration.signingWord?.givesUpLostBlocks == true,
             var note = RestoreNote(in: context.folder)
         {
@@ -81,34 +82,21 @@ extension HostNode {
                 try await store.read { try $0.devices(withProfiles: roots) }
             })
         lacksHistory = store.base != nil
-        deviceProfiles = { try await Self.deviceProfiles(of: $0, node.gateway, profiles) }
+        ownedDevices = { owner in try await store.read { try $0.devices(ownedBy: owner) } }
+        projectProfiles = { devices, time in
+            let roots: [Digest] = try await store.read {
+                try $0.profileRoots(ofDevices: devices, at: time)
+            }
+            return try await profiles.lookUp(roots).map { stored in
+                ProjectProfile(stored.json.flatMap { Profile(parsing: Array($0)) })
+            }
+        }
         heldDocument = { try await node.gateway.documents?.heldContents(of: $0) }
         salesList = { account, buyer, end, limit in
             try await store.read {
                 try $0.salesList(of: account, buyer: buyer, before: end, limit: limit)
             }
         }
-    }
-
-    private static func deviceProfiles(
-        of owner: AccountID, _ gateway: NodeGateway, _ profiles: ProfileStore
-    ) async throws -> [DeviceID: [String: String]] {
-        let query: ListQuery<DeviceRecord> = ListQuery([.deviceOwner: .number(owner.rawValue)])
-        var (found, position): ([DeviceID: [String: String]], UInt64?) = ([:], nil)
-        repeat {
-            let page = try await gateway.list(query, behind: position, limit: 500)
-            let stored = try await profiles.lookUp(
-                page.items.map { Digest(bytes: $0.value.details.profileRoot) ?? .zero })
-            for (device, profile) in zip(page.items, stored) {
-                let fields: [Profile.Field] =
-                    profile.json.flatMap { Profile(parsing: Array($0)) }?.fields ?? []
-                found[device.id] = fields.filter {
-                    HostNode.projectFields.contains($0.name)
-                }.reduce(into: [:]) { $0[$1.name] = $1.value }
-            }
-            position = page.next
-        } while position != nil
-        return found
     }
 }
 
@@ -119,19 +107,17 @@ enum PortalFiles {
     /// Opens the portal's files, and makes them where they are missing.
     static func open(
         _ configuration: NodeConfiguration, shares: ShareBook = ShareBook(),
-        logger: Logger = Logger(label: "drec")
+        survey: (any DeviceSurvey)? = nil, logger: Logger = Logger(label: "drec")
     )
         throws -> PortalContext
     {
         let folder = folder(configuration.data)
         try NewFile.makePrivateDirectory(folder)
-        return try PortalContext(
-            folder: folder,
-            client: NodeClient(
-                publicURL: address(configuration.publicHost, configuration.publicPort),
-                memberURL: address(configuration.memberHost, configuration.memberPort),
-                clock: .command), shares: shares,
-            logger: logger)
+        var client: NodeClient = NodeClient(
+            publicURL: address(configuration.publicHost, configuration.publicPort),
+            memberURL: address(configuration.memberHost, configuration.memberPort), clock: .command)
+        client.localSurvey = survey
+        return try PortalContext(folder: folder, client: client, shares: shares, logger: logger)
     }
 
     /// Of this very node, whatever addresses it listens at.

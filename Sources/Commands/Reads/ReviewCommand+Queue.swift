@@ -1,6 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
+import Ledger
 import Localization
 import Primitives
 import Wire
@@ -28,8 +29,9 @@ extension ReviewCommand {
                 for papers in queue.papers {
                     let header: V1.DocumentHeader = papers.document.header
                     let summary: String = """
-                        \(papers.devices.count.counted("device")), \(papers.watts.thousandth) kW, \
-                        \(papers.waitingWattHours.thousandth) kWh wait
+                        \(papers.sums.devices.count.counted("device")), \
+                        \(papers.sums.watts.thousandth) kW, \
+                        \(papers.sums.waitingWattHours.thousandth) kWh wait
                         """
                     show(
                         "papers", header.number, of: header.author, header.time,

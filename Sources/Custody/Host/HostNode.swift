@@ -10,9 +10,6 @@ package struct HostNode: Sendable {
     /// has too many to show, and the end of the next page.
     package typealias SalesList = (threads: [LogIndex], counted: [AccountID: Int], next: LogIndex?)
 
-    /// The columns of the device table that prefill a project page.
-    package static let projectFields: [String] = ["projectName", "impactStory", "SDGBenefits"]
-
     private static let pause = Duration.milliseconds(200)
 
     package let ledger: any HostLedger
@@ -22,9 +19,13 @@ package struct HostNode: Sendable {
     /// The roots of all erased profiles; nil if there are still as many as the argument says.
     package let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
     package let devicesWithProfiles: @Sendable (Set<Digest>) async throws -> [Device]
-    /// An owner's devices, each with the fields of its profile that prefill a project page.
-    package var deviceProfiles: @Sendable (AccountID) async throws -> [DeviceID: [String: String]] =
-        { _ in [:] }
+    package var ownedDevices: @Sendable (AccountID) async throws -> DeviceRanges = { _ in
+        DeviceRanges(kept: [])
+    }
+    /// One for each device.
+    package var projectProfiles:
+        @Sendable ([DeviceID], Timestamp) async throws -> [ProjectProfile] =
+            { _, _ in [] }
     /// A document's contents if this node has a copy. Only for mail to its readers.
     package var heldDocument: @Sendable (LogIndex) async throws -> Document? = { _ in nil }
     /// An account's purchases and sales before an entry, or only those of one buyer.

@@ -44,7 +44,7 @@ struct QueueView {
     }
 
     private func doubts(_ papers: ReviewQueue.Papers) -> Int {
-        papers.devices.count { flagged.contains($0.id) }
+        flagged.count(where: papers.sums.devices.contains)
     }
 
     private func row(_ recall: RecallCase) -> [HTML] {
@@ -59,7 +59,8 @@ struct QueueView {
     private func row(_ papers: ReviewQueue.Papers) -> [HTML] {
         let header: V1.DocumentHeader = papers.document.header
         let label: HTML = tr(
-            "Approve {count} device", plural: "Approve {count} devices", count: papers.devices.count
+            "Approve {count} device", plural: "Approve {count} devices",
+            count: papers.sums.devices.count
         )
         let doubtful: HTML = .status(
             tr("{number} with findings", ["number": doubts(papers)]), .waiting)
@@ -68,8 +69,8 @@ struct QueueView {
                 .link(.paper(header.number), papers.document.problem.map { HTML($0) } ?? label)
                     + (doubts(papers) > 0 ? " " + doubtful : .empty),
                 detail: HTML(user: papers.document.fields["subject"] ?? "")),
-            HTML(user: queue.names[header.author]), "\(decimal: papers.watts.thousandth)",
-            "\(decimal: papers.waitingWattHours.thousandth)", .date(header.time),
+            HTML(user: queue.names[header.author]), "\(decimal: papers.sums.watts.thousandth)",
+            "\(decimal: papers.sums.waitingWattHours.thousandth)", .date(header.time),
         ]
     }
 }

@@ -98,10 +98,10 @@ actor LedgerFollower: Chore {
         case .account(let account): accounts = [account]
         case .members: accounts = Array(try await node.ledger.members())
         case .sellers(let reservation):
-            accounts = try await client.all(.reservedDevices(of: reservation)).map(\.owner)
+            let ranges: [ProtoDeviceRange] = try await client.get(.reservation(reservation)).devices
+            accounts = Array(try await client.survey.byOwner(DeviceRanges(kept: ranges)).keys)
         case .deviceOwners(let ranges):
-            let devices: [DeviceID] = ranges.flatMap { ($0.first...$0.last).map { DeviceID($0) } }
-            accounts = try await client.devices(devices).values.map(\.owner)
+            accounts = Array(try await client.survey.byOwner(DeviceRanges(kept: ranges)).keys)
         }
         return Dictionary(accounts.map { ($0, news.amount) }) { first, _ in first }
     }

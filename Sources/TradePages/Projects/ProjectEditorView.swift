@@ -15,6 +15,10 @@ struct ProjectEditorView {
     let state: FormState
     var published: MarketListing.Page?
     var drafts: [ProjectPresentation] = []
+    /// The number of devices without a page that the drafts leave out.
+    var unsearchedDevices: Int = 0
+
+    var searchesAll: Bool { state.values["all"] == "yes" }
 
     private var number: String? { published?.record.number.urlText }
     private var path: PortalURL { .project(published?.record.number) }
@@ -56,11 +60,16 @@ struct ProjectEditorView {
             let count: HTML = tr(
                 "{count} device", plural: "{count} devices", count: draft.devices.count)
             return .linkButton(
-                path.with("draft", "\(index)"),
+                path.with([("draft", "\(index)"), ("all", searchesAll ? "yes" : nil)]),
                 draft.name.isEmpty ? count : HTML(user: draft.name) + .small(count))
         }
-        return drafts.count > 1
-            ? .card(tr("Start from your device table"), .row("\(links)")) : .empty
+        guard drafts.count > 1 || unsearchedDevices > 0 else { return .empty }
+        let rest: HTML = tr(
+            "Devices left out of these suggestions: {number}. <a>Include them</a>.",
+            ["number": unsearchedDevices], link: path.with("all", "yes"))
+        return .card(
+            tr("Start from your device table"),
+            .row("\(links)") + (unsearchedDevices > 0 ? .note(rest) : .empty))
     }
 
     private var photos: HTML {

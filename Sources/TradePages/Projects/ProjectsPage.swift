@@ -12,6 +12,8 @@ import Workflows
 
 /// Handles an owner's project pages.
 struct ProjectsPage: VisitorPage {
+    private static let profilesPerRead: Int = 1_000
+
     let visit: Visit
 
     private func ownPages() async throws -> [MarketListing] {
@@ -37,10 +39,13 @@ struct ProjectsPage: VisitorPage {
         var view: ProjectEditorView = ProjectEditorView(state: form)
         if id == "new" {
             let taken: Set<DeviceID> = Set(try await ownPages().flatMap(\.devices.all.devices))
-            let free = try await pages.node.deviceProfiles(visitor.account).filter {
-                !taken.contains($0.key)
-            }
-            view.drafts = ProjectPresentation.drafts(from: free)
+            let free: DeviceRanges = try await pages.node.ownedDevices(visitor.account)
+                .filter { !taken.contains($0) }
+            // Each profile has to be read, so a fleet is searched only on request.
+            let limit: Int = view.searchesAll ? .max : Int(ProjectPresentation.deviceLimit)
+            let searched: [DeviceID] = Array(free.devices.prefix(limit))
+            view.drafts = try await drafts(for: searched)
+            view.unsearchedDevices = Int(free.count) - searched.count
         } else {
             view.published = try await ownPages().first { $0.number.urlText == id }?.page
             guard view.published != nil else { throw UnreadableDocument(.unknown) }
@@ -48,40 +53,19 @@ struct ProjectsPage: VisitorPage {
         return .page(view.page)
     }
 
+    private func drafts(for devices: [DeviceID]) async throws -> [ProjectPresentation] {
+        var drafts: ProjectDrafts = ProjectDrafts()
+        try await forEachAhead(devices.batched(upTo: Self.profilesPerRead), atMost: 2) {
+            try await pages.node.projectProfiles($0, context.clock.now)
+        } take: { batch, profiles in
+            for (device, profile) in zip(batch, profiles) { drafts.add(device, profile) }
+        }
+        return drafts.pages
+    }
+
     func change(_ id: String, _ form: FileForm) async throws -> PortalAnswer {
         let path: PortalURL = .project(UInt64(id).map { LogIndex($0) })
         return try await perform(
             form, at: path, next: { _, _ in .projects }, again: { try await editor(id, $0) })
-    }
-}
-
-extension ProjectPresentation {
-    /// One draft for each project name in the device table, the largest first, and one for all.
-    static func drafts(from profiles: [DeviceID: [String: String]]) -> [ProjectPresentation] {
-        func draft(_ name: String, _ devices: [DeviceID]) -> ProjectPresentation {
-            var page: ProjectPresentation = ProjectPresentation()
-            page.name = name
-            page.devices = DeviceRanges(devices)
-            page.sellsSpot = true
-            page.story = devices.lazy.compactMap { profiles[$0]?["impactStory"] }.first ?? ""
-            for text in Set(devices.compactMap { profiles[$0]?["SDGBenefits"]?.lowercased() }) {
-                let numbers: [Int] = text.split { !$0.isNumber }.compactMap { Int($0) }
-                page.goals.formUnion(
-                    DevelopmentGoal.allCases.filter {
-                        numbers.contains($0.rawValue)
-                            || text.contains($0.phrase.description.lowercased())
-                    })
-            }
-            return page
-        }
-        let all: [DeviceID] = profiles.keys.sorted()
-        let groups: [(key: String, value: [DeviceID])] = Dictionary(grouping: all) {
-            profiles[$0]?["projectName"] ?? ""
-        }
-        .sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }
-        return (groups.prefix(20) + (groups.count > 1 ? [("", all)] : [])).flatMap {
-            name, devices in
-            devices.batched(upTo: Int(deviceLimit)).map { draft(name, $0) }
-        }
     }
 }

@@ -100,9 +100,8 @@ extension Business {
     }
 
     func requireOwn(_ devices: DeviceRanges) async throws {
-        let found: [DeviceID: V1.Device] = try await client.devices(devices.devices)
-        let others: DeviceRanges = DeviceRanges(
-            devices.devices.filter { found[$0]?.owner != account })
+        let own: DeviceRanges? = try await client.survey.byOwner(devices)[account]
+        let others: DeviceRanges = devices.filter { own?.contains($0) != true }
         guard others.count > 0 else { return }
         throw ClientFailure.refused(
             Phrase("These devices are not yours: {devices}.", ["devices": others.text]))

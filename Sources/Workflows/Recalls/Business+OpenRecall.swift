@@ -81,13 +81,13 @@ extension Business {
     }
 
     private func producer(of devices: DeviceRanges) async throws -> V1.Account {
-        let found: [DeviceID: V1.Device] = try await client.devices(devices.devices)
-        if let missing = devices.devices.first(where: { found[$0] == nil }) {
+        let owners: [AccountID: DeviceRanges] = try await client.survey.byOwner(devices)
+        let known: Set<DeviceID> = Set(owners.values.flatMap(\.devices))
+        if let missing = devices.devices.first(where: { !known.contains($0) }) {
             throw ClientFailure.refused(
                 Phrase("There is no device {id}.", ["id": missing.description]))
         }
-        let owners: Set<AccountID> = Set(found.values.map(\.owner))
-        guard owners.count == 1, let owner = owners.first else {
+        guard owners.count == 1, let owner = owners.keys.first else {
             throw ClientFailure.refused(Phrase("A recall concerns the devices of one owner."))
         }
         return try await client.get(.account(owner))

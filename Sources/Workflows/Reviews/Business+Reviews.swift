@@ -36,8 +36,8 @@ extension Business {
         if header.kind == .evidence {
             let devices: [V1.Device] = try await devices(
                 of: header, among: chosen, revokes: review.revoke)
-            for action in terms.actions(like: review, for: devices, by: account) {
-                try await submit(.reviewDocument(action))
+            try await WorkProgress.forEach(terms.actions(like: review, for: devices, by: account)) {
+                try await submit(.reviewDocument($0))
             }
             if !review.revoke { sentences += try await issueWaiting(of: devices, header.author) }
         } else {
@@ -126,8 +126,9 @@ extension Business {
     {
         var devices: [V1.Device] = []
         if revokes {
-            devices = try await client.all(.devices(owner: header.author)).filter {
-                $0.review?.document == header.number
+            try await client.forEach(.devices(owner: header.author)) { device in
+                if device.review?.document == header.number { devices.append(device) }
+                return true
             }
         } else if let named = DeviceRanges(
             try await document(header.number).fields["devices"] ?? "")
@@ -192,9 +193,8 @@ extension Business {
         let entries: [V1.DeferredEvidence] = try await client.readingsToMint(of: owner).ready
             .filter { $0.openToOthers == true }
         let sentences: [Phrase] = try await issue(entries, of: Set(devices.map(\.id)))
-        let left: UInt64 = try await client.devices(devices.map(\.id)).values.reduce(0) {
-            $0 + ($1.waitingWattHours ?? 0)
-        }
+        let left: UInt64 = try await client.survey.sums(of: DeviceRanges(devices.map(\.id)))
+            .waitingWattHours
         guard left > 0 else { return sentences }
         return sentences + [
             Phrase(

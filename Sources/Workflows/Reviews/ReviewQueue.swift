@@ -9,12 +9,7 @@ package struct ReviewQueue: Sendable {
     /// Papers with their undecided devices.
     package struct Papers: Sendable {
         package let document: OpenedDocument
-        package let devices: [V1.Device]
-
-        package var watts: UInt64 { devices.reduce(0) { $0 + $1.capacityWatts } }
-        package var waitingWattHours: UInt64 {
-            devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
-        }
+        package let sums: DeviceSums
     }
 
     package var papers: [Papers] = []
@@ -29,13 +24,13 @@ package struct ReviewQueue: Sendable {
     package init(of business: Business) async throws {
         let client: NodeClient = business.client
         let undecided: UndecidedPapers = try await UndecidedPapers(of: business)
-        let named: [[DeviceID]] = undecided.papers.map {
-            $0.devices.map { Array($0.devices) } ?? []
+        var found: [Papers] = []
+        try await forEachAhead(undecided.papers, atMost: 2) {
+            try await client.survey.sums(of: $0.devices ?? DeviceRanges(kept: []))
+        } take: { papers, sums in
+            found.append(Papers(document: papers.document, sums: sums))
         }
-        let devices: [DeviceID: V1.Device] = try await client.devices(named.joined())
-        papers = zip(undecided.papers, named).map { papers, ids in
-            Papers(document: papers.document, devices: ids.compactMap { devices[$0] })
-        }
+        papers = found
         morePapers = undecided.more
         let all: [RecallCase] = RecallCase.all(try await client.allIfSupported(.recalls()) ?? [])
         let accounts: [AccountID: V1.Account] = try await client.accounts(

@@ -30,25 +30,19 @@ extension Business {
             let reservation = try await client.find(.reservation(entry)),
             reservation.buyer == deal.buyer, reservation.targetKilowattHours == terms.kilowattHours
         else { return nil }
-        let devices: [V1.ReservedDevice] = try await client.all(
-            .reservedDevices(of: entry, owner: deal.seller))
+        let devices: RequestedDevices = try await client.survey.requested(
+            of: deal.seller, by: entry)
         let isOpen: Bool = ProtoReservationValue(reservation).takesAnswers(at: now)
         // The buyer can add devices to a reservation, but the price is for the page's only.
-        var free: DeviceRanges = DeviceRanges(
-            isOpen ? devices.filter(\.canBeCommitted).map(\.device) : [])
+        var free: DeviceRanges = isOpen ? devices.free : DeviceRanges(kept: [])
         if free.count > 0, let number = terms.lines.first?.page {
-            let page: DeviceRanges = DeviceRanges(
-                kept: try await client.find(.page(number))?.devices ?? [])
-            free = DeviceRanges(free.devices.filter(page.contains))
+            free = free.intersection(try await devicesOfPage(number) ?? DeviceRanges(kept: []))
         }
-        if let requested = terms.lines.first?.devices {
-            free = DeviceRanges(free.devices.filter(requested.contains))
-        }
-        let canDeliver: Bool =
-            free.count > 0 || devices.contains { $0.given && $0.suspended != true }
+        if let requested = terms.lines.first?.devices { free = free.intersection(requested) }
+        let canDeliver: Bool = free.count > 0 || devices.given.removing(devices.suspended).count > 0
         return ForwardState(
-            reservation: reservation, committed: devices.count(where: \.given), open: free,
-            isSuspended: !canDeliver && devices.contains { $0.suspended == true })
+            reservation: reservation, committed: Int(devices.given.count), open: free,
+            isSuspended: !canDeliver && devices.suspended.count > 0)
     }
 
     /// The account's forward sale that a reservation belongs to.

@@ -41,9 +41,9 @@ struct InProcessMember: Sendable {
             let url = "http://127.0.0.1:\(port)"
             let portalFolder = PortalFiles.folder(files.data)
             try NewFile.makePrivateDirectory(portalFolder)
-            let context = try PortalContext(
-                folder: portalFolder,
-                client: NodeClient(publicURL: url, memberURL: url, clock: clock), logger: logger)
+            var client = NodeClient(publicURL: url, memberURL: url, clock: clock)
+            client.localSurvey = StoredSurvey(store: files.chain, clock: clock)
+            let context = try PortalContext(folder: portalFolder, client: client, logger: logger)
             defer { try? context.store.close() }
             let services = PortalServices(
                 context, node: HostNode(node, files.chain, files.profiles),

@@ -1,0 +1,59 @@
+package import Ledger
+package import Primitives
+
+/// Queries about thousands of devices whose results are a few ranges or sums.
+///
+/// A command gets them from a node's lists. A portal reads its own node's files instead.
+package protocol DeviceSurvey: Sendable {
+    /// Unknown devices are omitted.
+    func byOwner(_ devices: DeviceRanges) async throws -> [AccountID: DeviceRanges]
+
+    func sums(of devices: DeviceRanges) async throws -> DeviceSums
+
+    func requested(of owner: AccountID, by reservation: LogIndex) async throws -> RequestedDevices
+}
+
+/// The capacity of some devices, and their energy that waits for an approval.
+package struct DeviceSums: Equatable, Sendable {
+    /// Without unknown ones.
+    package let devices: DeviceRanges
+    package let watts: UInt64
+    package let waitingWattHours: UInt64
+
+    package init(devices: DeviceRanges, watts: UInt64, waitingWattHours: UInt64) {
+        self.devices = devices
+        self.watts = watts
+        self.waitingWattHours = waitingWattHours
+    }
+}
+
+/// The devices of one owner that a reservation asks for.
+package struct RequestedDevices: Equatable, Sendable {
+    package let all: DeviceRanges
+    package let given: DeviceRanges
+    /// Another reservation or an attested project has these in that time.
+    package let promised: DeviceRanges
+    package let suspended: DeviceRanges
+
+    /// The devices that can still be committed.
+    package var free: DeviceRanges {
+        all.filter { !given.contains($0) && !promised.contains($0) && !suspended.contains($0) }
+    }
+
+    package init(
+        all: DeviceRanges, given: DeviceRanges, promised: DeviceRanges, suspended: DeviceRanges
+    ) {
+        self.all = all
+        self.given = given
+        self.promised = promised
+        self.suspended = suspended
+    }
+}
+
+extension DeviceRanges {
+    package func filter(_ isIncluded: (DeviceID) -> Bool) -> DeviceRanges {
+        DeviceRanges(devices.filter(isIncluded))
+    }
+
+    package func intersection(_ others: DeviceRanges) -> DeviceRanges { filter(others.contains) }
+}

@@ -1,0 +1,31 @@
+import Client
+import Ledger
+import Localization
+import Primitives
+import Store
+
+/// Surveys devices in the files of the portal's own node.
+struct StoredSurvey: DeviceSurvey {
+    let store: ChainStore
+    let clock: WallClock
+
+    func byOwner(_ devices: DeviceRanges) async throws -> [AccountID: DeviceRanges] {
+        try await store.read { try $0.devicesByOwner(devices) }
+    }
+
+    func sums(of devices: DeviceRanges) async throws -> DeviceSums {
+        let found = try await store.read { try $0.capacityAndWaitingEnergy(of: devices) }
+        return DeviceSums(
+            devices: found.known, watts: found.watts, waitingWattHours: found.waitingWattHours)
+    }
+
+    func requested(of owner: AccountID, by reservation: LogIndex) async throws -> RequestedDevices {
+        let found = try await store.read {
+            try $0.requestedDevices(of: owner, by: reservation, at: clock.now)
+        }
+        guard let found else { throw ClientFailure.refused(Phrase("No such reservation")) }
+        return RequestedDevices(
+            all: found.all, given: found.given, promised: found.promised, suspended: found.suspended
+        )
+    }
+}
