@@ -12,6 +12,7 @@ package struct PortalContext: Sendable {
     package let client: NodeClient
     package let keys: Keyring
     package let outbox: Outbox
+    package let longRequests: LongRequests
     package let logger: Logger
 
     /// The portal's only source of time.
@@ -30,6 +31,7 @@ package struct PortalContext: Sendable {
             path: folder + "/portal.sqlite", clock: client.clock, shares: shares)
         keys = try Keyring(path: folder + "/portal.key", store, client)
         outbox = Outbox(store, client)
+        longRequests = LongRequests(client.clock)
     }
 
     /// Charges the request's sender for something that visitors may do only so often.

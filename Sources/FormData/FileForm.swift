@@ -8,7 +8,7 @@ import Primitives
 package import Workflows
 
 /// A form whose photos or papers are held in memory while it is handled.
-package struct FileForm {
+package struct FileForm: Sendable {
     /// Twelve photos or twenty papers of the largest size.
     static let byteLimit: Int = 250_000_000
     private static let textLimit: Int = 256 * 1_024

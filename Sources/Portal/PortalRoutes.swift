@@ -29,6 +29,7 @@ package enum PortalRoutes {
         router.get(.overview) { try await OverviewPage(visit: $0).page($0.values) }
         router.get(.generationFile) { try await OverviewPage(visit: $0).generationFile($0.values) }
         router.get(.search) { try await SearchPage(visit: $0).page($0.values) }
+        router.loggedIn(.get, .progress.route) { try await $1.progress($0) }
         router.get(.anyRoute) { _ in
             .problem(
                 Phrase("No such page"), tr("Continue from the <a>overview</a>.", link: .overview),

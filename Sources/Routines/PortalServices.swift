@@ -82,7 +82,9 @@ package struct PortalServices: Service {
     }
 
     package func run() async throws {
+        async let requests: Void = context.longRequests.run()
         await scheduler.run()
+        await requests
         try await authenticator.hasher.stop()
     }
 }

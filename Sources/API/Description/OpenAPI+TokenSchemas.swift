@@ -23,6 +23,11 @@ extension OpenAPI {
                 .list(.small), "All entries, if the certificates took several transactions.")
         ]),
         "PendingRequest": .object(["transaction": .text("The URL to poll.")]),
+        "RunningRequest": Shape.object(["request": .text("The URL to poll."), "seconds": .natural])
+            .with(optional: [
+                "done": .described(.natural, "The finished steps of its current stage."),
+                "total": .described(.natural, "All steps of that stage."),
+            ]),
         "Job": job,
         "NotificationPage": .object([
             "items": .list(.ref("Notification")), "next": .orNull(.text("The next page's cursor.")),

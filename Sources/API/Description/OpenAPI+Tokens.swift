@@ -36,6 +36,7 @@ extension OpenAPI {
             "\(acting)/trades": ["post": transfers.alias("trade").json],
             "\(acting)/redemptions": ["post": redemptions.json],
             "\(acting)/reservations": ["post": reservations.json],
+            "\(acting)/requests/{id}": ["get": runningRequest.json],
             "/v1/jobs/{id}": ["get": status.json],
             "/v1/jobs/{id}/refused.csv": ["get": refusedRows.json],
         ]
@@ -111,6 +112,18 @@ extension OpenAPI {
             parameter(
                 "cursor", in: "query", .text("The previous page's `next`."), isRequired: false),
         ], responses: ["200": response("Up to 200 notifications.", .ref("NotificationPage"))])
+
+    private static let runningRequest: TokenOperation = TokenOperation(
+        id: "getRequest",
+        summary: "The progress or result of a slow request with `Prefer: respond-async`.",
+        parameters: [
+            actingAccount,
+            parameter("id", in: "path", .text("From the request's `Location`."), isRequired: true),
+        ],
+        responses: [
+            "200": response("The request has ended.", .open("The request's own response.")),
+            "202": response("The request is still running.", .ref("RunningRequest")),
+        ])
 
     private static let jobResponses = [
         "200": response("The job has ended.", .ref("Job")),

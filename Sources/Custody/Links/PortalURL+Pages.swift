@@ -130,4 +130,6 @@ extension PortalURL {
     package static let emailConfirmation: PortalURL = PortalURL(page: "email/confirm")
     package static let webhooks: PortalURL = PortalURL(page: "webhooks")
     package static let help: PortalURL = PortalURL(page: "help")
+
+    package static let progress: Pattern<String> = Pattern("progress") { $0 }
 }

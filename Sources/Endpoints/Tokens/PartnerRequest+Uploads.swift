@@ -38,7 +38,7 @@ extension PartnerRequest {
                 id, caller.key, choices, replaces: query.filled("replace") == "yes")
             return CreatedResource(path: JobResponse.path(id))
         }
-        let deadline = ContinuousClock.now + PartnerRequest.timeout
+        let deadline = ContinuousClock.now + (http.prefersAsync ? http.preferredWait : Self.timeout)
         while true {
             let job = try await job(created.number)
             guard job.state == .waiting, ContinuousClock.now < deadline else {

@@ -15,8 +15,8 @@ import Wire
 import Workflows
 
 /// A request with a valid token.
-struct PartnerRequest {
-    let http: Request
+struct PartnerRequest: Sendable {
+    var http: Request
     let parameters: Parameters
     let caller: TokenClient
     let authenticator: Authenticator

@@ -34,23 +34,25 @@ struct PartnerRoutes: Sendable {
     let address: String
 
     func add(to router: Router<some RequestContext>) {
-        func route(
+        func direct(
             _ method: HTTPRequest.Method, _ path: String,
-            _ handle: @escaping @Sendable (PartnerRequest) async throws -> any PartnerResponse
+            _ handle: @escaping @Sendable (PartnerRequest) async throws -> Response
         ) {
             router.on(RouterPath(path), method: method) { request, context in
-                try await respond {
-                    try await handle(authenticate(request, context.parameters)).response
-                }
+                try await respond { try await handle(authenticate(request, context.parameters)) }
             }
+        }
+        func route(
+            _ method: HTTPRequest.Method, _ path: String, _ handle: @escaping PartnerRequest.Handler
+        ) {
+            direct(method, path) { try await $0.respondInTime(handle) }
         }
         let acting = TokenClient.path(actingFor: "{account}")
         for (name, submission) in PartnerRoutes.submissions {
-            route(.post, "\(acting)/\(name)") { request in
-                switch submission {
-                case .upload(let kind): try await request.upload(kind)
-                case .trading(let kind): try await request.sign(kind)
-                }
+            let path: String = "\(acting)/\(name)"
+            switch submission {
+            case .upload(let kind): direct(.post, path) { try await $0.upload(kind).response }
+            case .trading(let kind): route(.post, path) { try await $0.sign(kind) }
             }
         }
         for procedure in Procedure.allCases {
@@ -66,17 +68,14 @@ struct PartnerRoutes: Sendable {
         route(.get, "\(acting)/documents/{id}") {
             ResultResponse(json: try await $0.business(.all).document($0.number).json)
         }
-        router.get(RouterPath("\(acting)/documents/{id}/{hash}")) { request, context in
-            try await respond { try await authenticate(request, context.parameters).file() }
-        }
+        direct(.get, "\(acting)/documents/{id}/{hash}") { try await $0.file() }
         for step in ClaimOperation.allCases {
             route(.post, "\(acting)/\(step.rawValue)") { try await $0.perform(step) }
         }
         route(.get, "\(acting)/claims") { try await $0.listClaims() }
         route(.get, "\(acting)/claims/{id}") { try await $0.claim() }
-        router.get(RouterPath("\(acting)/claims/{id}/{file}")) { request, context in
-            try await respond { try await authenticate(request, context.parameters).claimFile() }
-        }
+        direct(.get, "\(acting)/claims/{id}/{file}") { try await $0.claimFile() }
+        direct(.get, "\(acting)/requests/{id}") { try await $0.progress() }
         route(.post, "\(acting)/{other}") {
             PartnerProblem(
                 .notFound, unknown: $0.parameter("other"),

@@ -31,6 +31,7 @@ struct DeviceErasure: VisitorPage {
         let copies: [HostNode.Device] = device.externalIdHash.map { [(visitor.account, $0)] } ?? []
         let isComplete = try await jobs.erase(copies)
         pages.answers.forget(of: visitor.account)
+        context.longRequests.forgetResults(of: visitor.account)
         return DeviceErasureView.notice(isComplete: isComplete)
     }
 

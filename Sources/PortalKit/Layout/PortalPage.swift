@@ -13,14 +13,17 @@ package struct PortalPage: Sendable {
     var menu: PortalURL?
     /// Seconds after which the browser asks again; nil for a page that stays as it is.
     package var refresh: Int?
+    /// The URL that it then loads; nil for its own.
+    var refreshTarget: PortalURL?
     /// A line below the heading.
     var subtitle = HTML.empty
     /// Buttons or steps beside the heading.
     var actions = HTML.empty
 
     func document(for visitor: Visitor?) -> HTML {
+        let target: String = refreshTarget.map { "; url=\($0)" } ?? ""
         let head: HTML =
-            refresh.map { "<meta http-equiv=\"refresh\" content=\"\($0)\">\n" } ?? .empty
+            refresh.map { "<meta http-equiv=\"refresh\" content=\"\($0)\(target)\">\n" } ?? .empty
         let links: [HTML] = [
             .link(.help, tr("Help")), .link(.help.at("contact"), tr("Contact")),
             .link(.help.at("privacy"), tr("Privacy")), .link("/", tr("Public ledger")),

@@ -5,6 +5,7 @@ import HTTPTypes
 package import Hummingbird
 import Localization
 import Primitives
+import Workflows
 
 /// Adds pages to the portal's port, with the checks that each kind of request needs.
 package struct PageRouter {
@@ -65,7 +66,7 @@ package struct PageRouter {
                 return .page(page)
             }
             try FormOwner.check(visit.values, visit.visitor, to: .question(request.uri.string))
-            return try await make(visit)
+            return try await visit.answerInTime(request, make)
         }
     }
 
@@ -82,7 +83,9 @@ package struct PageRouter {
             }
             try FormOwner.check(form, visit.visitor, to: .form(request.page))
             visit.values = form
-            return visit.reloadable(try await make(visit), at: request.page)
+            return try await visit.answerInTime(request) {
+                $0.reloadable(try await make($0), at: request.page)
+            }
         }
     }
 
@@ -97,7 +100,10 @@ package struct PageRouter {
                 try FormOwner.check(
                     form.values, visit.visitor, to: form.isMultipart ? .file : .form(request.page))
                 visit.values = form.values
-                return visit.reloadable(try await make(visit, form), at: request.page)
+                let handle: Handler = { $0.reloadable(try await make($0, form), at: request.page) }
+                let size: Int = form.files.reduce(0) { $0 + $1.bytes.count }
+                guard size <= LongRequests.bodyLimit else { return try await handle(visit) }
+                return try await visit.answerInTime(request, handle)
             }
         }
     }

@@ -15,6 +15,7 @@ package struct DeleteExpired: Chore {
         let store: PortalStore = jobs.context.store
         let now: UInt64 = time.rawValue
         let end: UInt64 = now - Self.uploadSeconds
+        jobs.context.longRequests.forgetExpired()
         try await store.forgetJobs(before: end)
         for id in jobs.files.jobs() where try await !store.keepsFiles(ofJob: id, doneSince: end) {
             jobs.files.remove(job: id)
