@@ -5,17 +5,16 @@ import Primitives
 import Synchronization
 import Wire
 
-/// Collects an account's requests for a moment and records their readings together. Scripts send
+/// Records an account's readings at once, and together those that arrive meanwhile. Scripts send
 /// one reading per request, and would otherwise need a transaction for each.
 final class ReadingBatcher: Sendable {
-    private static let window: Duration = .milliseconds(50)
     /// The readings that may be queued for one account, and for all.
     private static let accountLimit: Int = 50_000
     private static let totalLimit: Int = 500_000
     /// Each account that is served holds its carry file open; others wait for their turn.
     private static let accountsAtOnce: Int = 64
-    /// The empty windows after which a carry file is closed, unless many accounts are being served.
-    private static let idleWindows: Int = 40
+    /// The pause after which a carry file is closed, unless many accounts are being served.
+    private static let idleTime: Duration = .seconds(2)
 
     private struct Waiting {
         let readings: [PlatformReading]
@@ -27,6 +26,8 @@ final class ReadingBatcher: Sendable {
         /// An account has an entry for as long as it is served or waits for its turn.
         var requests: [AccountID: [Waiting]] = [:]
         var readings: Int = 0
+        /// For the accounts that are served and have no request.
+        var nextRequest: [AccountID: Latch] = [:]
     }
 
     private let context: PortalContext
@@ -55,6 +56,7 @@ final class ReadingBatcher: Sendable {
             queues.requests[account, default: []].append(
                 Waiting(readings: readings, key: key, reply: reply))
             queues.readings += readings.count
+            queues.nextRequest[account]?.open()
         }
         for try await outcomes in replies { return outcomes }
         throw CancellationError()
@@ -72,11 +74,7 @@ final class ReadingBatcher: Sendable {
 
     private func serve(_ account: AccountID) async {
         var recorder: PlatformRecorder?
-        var idle: Int = 0
-        // The window opens after the previous responses, so that their connections all join it.
-        while (try? await Task.sleep(for: Self.window)) != nil {
-            let requests: [Waiting] = take(account)
-            idle = requests.isEmpty ? idle + 1 : 0
+        while !Task.isCancelled, case let requests = take(account), !requests.isEmpty {
             for sameKey in Dictionary(grouping: requests, by: \.key.publicKey).values {
                 for batch in sameKey.batched(
                     upTo: PlatformRecorder.batchSize, weight: \.readings.count)
@@ -85,8 +83,8 @@ final class ReadingBatcher: Sendable {
                 }
             }
             let served: Int = queues.withLock { $0.requests.count }
-            let patience: Int = served > Self.accountsAtOnce / 2 ? 0 : Self.idleWindows
-            if idle > patience || served > Self.accountsAtOnce { break }
+            if served > Self.accountsAtOnce { break }
+            if served <= Self.accountsAtOnce / 2 { await waitForRequest(of: account) }
         }
         // The journal has every fraction, so a failure to fold it loses none.
         try? recorder?.close()
@@ -97,6 +95,15 @@ final class ReadingBatcher: Sendable {
                 queues.requests[account] = nil
             }
         }
+    }
+
+    private func waitForRequest(of account: AccountID) async {
+        let arrival: Latch? = queues.withLock { queues in
+            if queues.requests[account]?.isEmpty == true { queues.nextRequest[account] = Latch() }
+            return queues.nextRequest[account]
+        }
+        await arrival?.wait(atMost: Self.idleTime)
+        queues.withLock { $0.nextRequest[account] = nil }
     }
 
     private func take(_ account: AccountID) -> [Waiting] {
