@@ -32,9 +32,12 @@ extension ConnectionService {
 
     /// - Parameter site: nil for all proposed links.
     package func discardProposals(site: Int64?, of id: Int64) async throws {
-        let chosen: SQL = site.map { "id = \($0)" } ?? "TRUE"
-        try await store.unlink(
-            try await store.sites(of: id, where: "stage = 'proposed' AND \(chosen)"))
+        if let site {
+            return try await store.unlink(
+                try await store.sites(of: id, where: "stage = 'proposed' AND id = \(site)"))
+        }
+        let proposed: [Site] = try await store.sites(of: id, in: .proposed)
+        try await WorkProgress.forEach(proposed.batched(upTo: Site.batchSize), store.unlink)
     }
 
     package func acknowledgeFindings(through latest: Int64?, of id: Int64) async throws {

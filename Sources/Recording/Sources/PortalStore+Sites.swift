@@ -25,6 +25,20 @@ extension PortalStore {
         }
     }
 
+    /// All sites of a stage by their ids, read in batches.
+    func sites(of connection: Int64, in stage: Site.Stage) async throws -> [Site] {
+        var all: [Site] = []
+        var batch: [Site]
+        repeat {
+            let last: Int64 = all.last?.id ?? 0
+            batch = try await sites(
+                of: connection,
+                where: "stage = \(stage) AND id > \(last) ORDER BY id LIMIT \(Site.batchSize)")
+            all += batch
+        } while batch.count == Site.batchSize
+        return all
+    }
+
     func number(_ query: SQL) async throws -> Int? {
         try await read(query) { $0[0] as Int? }.first
     }
@@ -80,20 +94,13 @@ extension PortalStore {
                     ON CONFLICT DO UPDATE SET wattHours = excluded.wattHours
                     """)
             for site in sites {
-                try site.update(db, columns: Self.linkColumns)
+                try site.saveLink(db)
                 for (day, energy) in days[site.id] ?? [:] {
                     try insert.execute(arguments: [site.id, day.number, energy])
                 }
             }
         }
     }
-
-    /// All but the title, which an erasure may have removed since the site was read.
-    static let linkColumns: [String] = [
-        "zoneName", "stage", "device", "firstDay", "cursor", "reportedDay", "isProbing", "due",
-        "recheckDay", "gapDay", "hasNewDays", "isRechecked", "isSilent", "failures", "problem",
-        "counter",
-    ]
 
     func unlink(_ sites: [Site]) async throws {
         try await queue.write { db in
@@ -102,7 +109,7 @@ extension PortalStore {
                     try Self.closeDays(ofDevice: device, in: site.connection, db)
                 }
                 try db.execute(literal: "DELETE FROM site_day WHERE site = \(site.id)")
-                try site.unlinked.update(db, columns: Self.linkColumns)
+                try site.unlinked.saveLink(db)
             }
         }
     }

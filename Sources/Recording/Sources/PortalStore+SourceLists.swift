@@ -33,9 +33,9 @@ extension PortalStore {
     package func unlinkedSites(of connection: Int64, among ids: [Int64]? = nil) async throws
         -> [Site]
     {
-        let chosen: SQL = ids.map { "id IN \(list: $0)" } ?? "TRUE"
+        guard let ids else { return try await sites(of: connection, in: .unlinked) }
         return try await sites(
-            of: connection, where: "stage = 'unlinked' AND \(chosen) ORDER BY id")
+            of: connection, where: "stage = 'unlinked' AND id IN \(list: ids) ORDER BY id")
     }
 
     package func devicesWithSeveralSites(among devices: [UInt64], in connection: Int64) async throws
@@ -54,10 +54,11 @@ extension PortalStore {
     package func proposalFingerprint(of connection: Connection) async throws -> String {
         let links: [String] = try await read(
             """
-            SELECT printf('%d %d %d %s;', id, deviceNumber, firstDay, zoneName) FROM site
-            WHERE connection = \(connection.id) AND stage = 'proposed' ORDER BY id
+            SELECT group_concat(link, '') FROM (
+                SELECT printf('%d %d %d %s;', id, deviceNumber, firstDay, zoneName) AS link
+                FROM site WHERE connection = \(connection.id) AND stage = 'proposed' ORDER BY id)
             """
-        ) { $0[0] }
+        ) { $0[0] as String? }
         return Digest.sha256(Array(links.joined().utf8)).hex
     }
 

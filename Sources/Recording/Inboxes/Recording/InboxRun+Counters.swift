@@ -48,7 +48,7 @@ extension InboxRun {
             var sites: [Site] = try await advanced(due)
             let notices: [Notice] = notices(from: due, to: sites)
             try await store.queue.write { [sites] db in
-                for site in sites { try site.update(db, columns: PortalStore.linkColumns) }
+                for site in sites { try site.saveLink(db) }
                 for notice in notices { try PortalStore.add(notice, db) }
                 try db.execute(literal: expiringSamples(of: "\(list: sites.map(\.id))"))
             }

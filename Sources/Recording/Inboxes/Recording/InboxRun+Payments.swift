@@ -36,12 +36,11 @@ extension InboxRun {
         ) { $0[0] }
         if !ids.isEmpty {
             let matcher: DeviceMatcher = try await DeviceMatcher(connection.account, store, client)
-            let taken: [DeviceID: Int64] = try await store.connectedDevices(of: connection.account)
             for batch in ids.batched(upTo: Self.namesAtOnce) {
                 try await link(
                     try await store.read("SELECT * FROM site WHERE id IN \(list: batch)") {
                         try Site(row: $0)
-                    }, matcher, taken: taken)
+                    }, matcher)
             }
         }
         guard retries else { return }
@@ -53,11 +52,11 @@ extension InboxRun {
         )
     }
 
-    private func link(_ sites: [Site], _ matcher: DeviceMatcher, taken: [DeviceID: Int64])
-        async throws
-    {
+    private func link(_ sites: [Site], _ matcher: DeviceMatcher) async throws {
         let named: [String: DeviceID] = try await matcher.devices(named: sites.map(\.title))
         let devices: [DeviceID: V1.Device] = try await client.devices(named.values)
+        let taken: [DeviceID: Int64] = try await store.connections(
+            of: Array(devices.keys), at: connection.account)
         let checked: [Site] = sites.map { old in
             var site: Site = old.unlinked
             guard let device = named[site.title].flatMap({ devices[$0] }),

@@ -11,6 +11,8 @@ package import Primitives
 package struct DeviceMatcher: Sendable {
     /// Capacity alone suggests a device only in a fleet this small.
     private static let capacityMatchLimit: Int = 1_000
+    /// Each batch reads all names of the fleet, and other requests wait meanwhile.
+    private static let namesPerBatch: Int = 10_000
 
     let account: AccountID
     /// The account, and the clients that have delegated metering to it.
@@ -29,6 +31,14 @@ package struct DeviceMatcher: Sendable {
     /// The names that belong to exactly one device. An own device's exact name comes first;
     /// otherwise case, blanks and punctuation do not count.
     func devices(named names: [String]) async throws -> [String: DeviceID] {
+        var found: [String: DeviceID] = [:]
+        try await WorkProgress.forEach(names.batched(upTo: Self.namesPerBatch)) { batch in
+            found.merge(try await devices(inBatch: batch)) { $1 }
+        }
+        return found
+    }
+
+    private func devices(inBatch names: [String]) async throws -> [String: DeviceID] {
         let ids: [String: ExternalID] = names.reduce(into: [:]) { $0[$1] = Self.externalID($1) }
         guard !ids.isEmpty else { return [:] }
         let keys: String = String(
@@ -57,7 +67,6 @@ package struct DeviceMatcher: Sendable {
     package func suggestions(for sites: [Site], areAll: Bool) async throws -> [Int64: DeviceID] {
         let named: [String: DeviceID] = try await devices(
             named: sites.flatMap { [$0.title, $0.code] })
-        let taken: Set<DeviceID> = Set(try await store.connectedDevices(of: account).keys)
         var byDevice: [DeviceID: [Site]] = [:]
         var rest: [Site] = []
         for site in sites {
@@ -71,8 +80,10 @@ package struct DeviceMatcher: Sendable {
             var query: FleetQuery = FleetQuery(TotalsQuery(account, withClients: true))
             query.count = Self.capacityMatchLimit
             let fleet: V1.Fleet = try await client.get(.fleet(query))
+            let taken: [DeviceID: Int64] = try await store.connections(
+                of: fleet.items.map(\.id), at: account)
             let free: [V1.FleetDevice] = fleet.items.filter {
-                $0.activity != .closed && owners.contains($0.owner) && !taken.contains($0.id)
+                $0.activity != .closed && owners.contains($0.owner) && taken[$0.id] == nil
                     && byDevice[$0.id] == nil
             }
             for site in rest where fleet.total <= Self.capacityMatchLimit {
@@ -80,7 +91,9 @@ package struct DeviceMatcher: Sendable {
                 if alike.count == 1 { byDevice[alike[0].id, default: []].append(site) }
             }
         }
-        return byDevice.filter { $0.value.count == 1 && !taken.contains($0.key) }
+        let taken: [DeviceID: Int64] = try await store.connections(
+            of: Array(byDevice.keys), at: account)
+        return byDevice.filter { $0.value.count == 1 && taken[$0.key] == nil }
             .reduce(into: [:]) { $0[$1.value[0].id] = $1.key }
     }
 
@@ -96,13 +109,20 @@ package struct DeviceMatcher: Sendable {
 
 extension PortalStore {
     /// The connection of each device that has one at this account.
-    func connectedDevices(of account: AccountID) async throws -> [DeviceID: Int64] {
-        let rows: [(DeviceID, Int64)] = try await read(
-            """
-            SELECT deviceNumber, connection FROM site WHERE stage IN ('proposed', 'linked')
-                AND connection IN (SELECT id FROM connection WHERE accountNumber = \(account))
-            """
-        ) { (DeviceID($0.unsigned("deviceNumber")), $0["connection"]) }
+    func connections(of devices: [DeviceID], at account: AccountID) async throws -> [DeviceID:
+        Int64]
+    {
+        var rows: [(DeviceID, Int64)] = []
+        for batch in devices.batched(upTo: Site.batchSize) {
+            rows += try await read(
+                """
+                SELECT deviceNumber, connection FROM site INDEXED BY site_by_device
+                WHERE deviceNumber IN \(list: batch.map(\.rawValue))
+                    AND stage IN ('proposed', 'linked')
+                    AND connection IN (SELECT id FROM connection WHERE accountNumber = \(account))
+                """
+            ) { (DeviceID($0.unsigned("deviceNumber")), $0["connection"]) }
+        }
         return Dictionary(rows) { first, _ in first }
     }
 }

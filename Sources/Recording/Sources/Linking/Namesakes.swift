@@ -19,7 +19,9 @@ struct Namesakes: Sendable {
     /// By the id of the series.
     private var links: [Int64: [Link]] = [:]
 
-    init(of sites: [Site], in connection: Connection, _ matcher: DeviceMatcher) async throws {
+    init(of sites: some Sequence<Site>, in connection: Connection, _ matcher: DeviceMatcher)
+        async throws
+    {
         guard connection.inboxKind == .counters else { return }
         let named: [String: [Site]] = Dictionary(grouping: sites, by: \.title)
         let others: [Site] = try await matcher.store.read(

@@ -24,6 +24,13 @@ package struct SiteLinker: Sendable {
         }
     }
 
+    /// The result of checking the requests so far.
+    private struct Proposal {
+        var sites: [Site] = []
+        var problems: [Int64: Phrase] = [:]
+        var zones: [DeviceID?: String] = [:]
+    }
+
     /// A preview costs a request, so a large fleet gets one only for its first sites.
     package static let previewLimit: Int = 50
     /// The longest history that a network accepts by default.
@@ -54,22 +61,40 @@ package struct SiteLinker: Sendable {
         for request in requests where ids[request.device] == nil {
             ids[request.device] = DeviceNaming.number(in: request.device)
         }
-        let devices: [DeviceID: V1.Device] = try await matcher.client.devices(ids.values)
-        let taken: [DeviceID: Int64] = try await store.connectedDevices(of: connection.account)
-        let elsewhere: [String: DeviceID] = try await store.queue.read { try otherLinks($0) }
-        var zones: [DeviceID?: String] = try await store.sites(
-            of: connection.id, where: "deviceNumber IN \(list: ids.values.map(\.rawValue))"
-        ).reduce(into: [:]) { $0[$1.device?.id] = $1.zoneName }
         let namesakes: Namesakes = try await Namesakes(
-            of: requests.map(\.site), in: connection, matcher)
+            of: requests.lazy.map(\.site), in: connection, matcher)
+        var proposal: Proposal = Proposal()
+        try await WorkProgress.forEach(requests.batched(upTo: Site.batchSize)) { batch in
+            try await check(batch, ids, namesakes, from: first, into: &proposal)
+        }
+        guard proposal.problems.isEmpty else { return proposal.problems }
+        try await WorkProgress.forEach(Self.batches(of: proposal.sites)) { indices in
+            try await store.save(indices.map { proposal.sites[$0] })
+        }
+        return [:]
+    }
+
+    private func check(
+        _ requests: [Request], _ ids: [String: DeviceID], _ namesakes: Namesakes,
+        from first: LocalDay?, into proposal: inout Proposal
+    ) async throws {
+        let named: [DeviceID] = requests.compactMap { ids[$0.device] }
+        let devices: [DeviceID: V1.Device] = try await matcher.client.devices(named)
+        let taken: [DeviceID: Int64] = try await store.connections(
+            of: named, at: connection.account)
+        let elsewhere: [String: DeviceID] = try await store.queue.read {
+            try otherLinks(of: requests.map(\.site), $0)
+        }
+        let linked: [Site] = try await store.sites(
+            of: connection.id, where: "deviceNumber IN \(list: taken.keys.map(\.rawValue))")
+        for site in linked { proposal.zones[site.device?.id] = site.zoneName }
         var sites: [Site] = []
-        var problems: [Int64: Phrase] = [:]
         for request in requests {
             var site: Site = request.site.unlinked
             guard let device = ids[request.device].flatMap({ devices[$0] }),
                 matcher.owners.contains(device.owner), let hash = device.externalIdHash
             else {
-                problems[site.id] = Phrase(
+                proposal.problems[site.id] = Phrase(
                     "Enter the name or number of one of your devices, such as D5.")
                 continue
             }
@@ -77,13 +102,13 @@ package struct SiteLinker: Sendable {
             site.zoneName = request.zone
             site.counter = scale.map(CounterLink.init)
             site.device = DeviceWindow.Device(device.id, owner: device.owner, nameHash: hash)
-            site.due = sites.count < Self.previewLimit ? 0 : nil
-            problems[site.id] =
+            site.due = proposal.sites.count + sites.count < Self.previewLimit ? 0 : nil
+            let earlierZone: String? = proposal.zones[device.id]
+            if Zone.cached(request.zone) != nil { proposal.zones[device.id] = request.zone }
+            proposal.problems[site.id] =
                 if Zone.cached(request.zone) == nil {
                     Phrase("Enter a time zone, such as Africa/Nairobi.")
-                } else if zones.updateValue(request.zone, forKey: device.id) ?? request.zone
-                    != request.zone
-                {
+                } else if let earlierZone, earlierZone != request.zone {
                     Phrase("All sites of a device need the same time zone.")
                 } else if let other = taken[device.id], other != connection.id {
                     Phrase("This device already gets its readings from another source.")
@@ -96,17 +121,45 @@ package struct SiteLinker: Sendable {
                 }
             sites.append(site)
         }
-        if problems.isEmpty {
-            try await store.save(try await starting(sites, devices, from: first, namesakes))
-        }
-        return problems
+        guard proposal.problems.isEmpty else { return }
+        proposal.sites += try await starting(sites, devices, from: first, namesakes)
     }
 
-    /// Starts recording for all proposed sites.
+    /// Starts recording for all proposed sites. After an interruption the rest stay proposed.
     package func confirm() async throws {
-        var sites: [Site] = try await store.sites(of: connection.id, where: "stage = 'proposed'")
+        let sites: [Site] = try await store.sites(of: connection.id, in: .proposed)
         // Other links may have recorded since the proposal.
         let namesakes: Namesakes = try await Namesakes(of: sites, in: connection, matcher)
+        let batches: [[Int]] = Self.batches(of: sites)
+        // A conflict in a later batch must not leave the earlier ones linked.
+        for indices in batches.dropFirst() {
+            try await store.queue.read { try requireFree(indices.map { sites[$0] }, namesakes, $0) }
+        }
+        try await WorkProgress.forEach(batches) { indices in
+            try await link(indices.map { sites[$0] }, namesakes)
+        }
+    }
+
+    /// The indices of the sites. Those of one device stay together, since its readings are their
+    /// sum.
+    static func batches(of sites: [Site]) -> [[Int]] {
+        Dictionary(grouping: sites.indices) { sites[$0].device?.number }.values
+            .sorted { $0[0] < $1[0] }
+            .batched(upTo: Site.batchSize, weight: \.count).map { Array($0.joined()) }
+    }
+
+    private func requireFree(_ sites: [Site], _ namesakes: Namesakes, _ db: Database) throws {
+        let elsewhere: [String: DeviceID] = try otherLinks(of: sites, db)
+        for site in sites {
+            let other: DeviceID? = elsewhere[site.code]
+            guard other == nil || other == site.device?.id,
+                !namesakes.record(site, forOtherThan: site.device?.id)
+            else { throw ClientFailure.refused(Self.linkedElsewhere) }
+        }
+    }
+
+    private func link(_ proposed: [Site], _ namesakes: Namesakes) async throws {
+        var sites: [Site] = proposed
         let earliest: [Int] = try await earliestDays(of: sites, namesakes)
         for index in sites.indices {
             let first: Int = max(sites[index].firstDay, earliest[index])
@@ -118,16 +171,11 @@ package struct SiteLinker: Sendable {
             sites[index].problem = nil
         }
         try await store.queue.write { [sites] db in
-            let elsewhere: [String: DeviceID] = try otherLinks(db)
+            try requireFree(sites, namesakes, db)
             let insert: Statement = try db.cachedStatement(
                 sql: "INSERT OR IGNORE INTO site_history VALUES (?, ?)")
             for site in sites {
-                guard elsewhere[site.code] ?? site.device?.id == site.device?.id,
-                    !namesakes.record(site, forOtherThan: site.device?.id)
-                else {
-                    throw ClientFailure.refused(Self.linkedElsewhere)
-                }
-                try site.update(db, columns: PortalStore.linkColumns)
+                try site.saveLink(db)
                 try insert.execute(arguments: [
                     connection.fingerprints(of: site, portalKey).lasting, site.device?.number,
                 ])
@@ -202,11 +250,14 @@ package struct SiteLinker: Sendable {
 
     /// The devices that this vendor's sites feed in other connections. Two accounts may link a site
     /// to the same device, as when a client leaves an aggregator: the ledger takes each day once.
-    private func otherLinks(_ db: Database) throws -> [String: DeviceID] {
+    private func otherLinks(of sites: [Site], _ db: Database) throws -> [String: DeviceID] {
         let request: SQLRequest<Row> = """
-            SELECT code, deviceNumber FROM site WHERE stage = 'linked' AND connection IN (
-                SELECT id FROM connection WHERE kind = \(connection.kind)
-                    AND host = \(connection.host) AND id != \(connection.id))
+            SELECT other.code, other.deviceNumber
+            FROM site AS own CROSS JOIN site AS other ON other.code = own.code
+            WHERE own.id IN \(list: sites.map(\.id)) AND other.stage = 'linked'
+                AND other.connection IN (
+                    SELECT id FROM connection WHERE kind = \(connection.kind)
+                        AND host = \(connection.host) AND id != \(connection.id))
             """
         return try request.fetchAll(db).reduce(into: [:]) {
             $0[$1["code"]] = DeviceID($1.unsigned("deviceNumber"))
