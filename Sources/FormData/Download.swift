@@ -9,9 +9,13 @@ package import Workflows
 
 /// A file that a page or a token route sends to be saved.
 package struct Download: Sendable {
+    /// Takes the next part of a file.
+    package typealias Sink = ([UInt8]) async throws -> Void
+
     private enum Content {
         case bytes([UInt8])
         case file(FileHandle)
+        case computed(@Sendable (Sink) async throws -> Void)
     }
 
     private let content: Content
@@ -25,6 +29,12 @@ package struct Download: Sendable {
     /// Streams a file of any size from the disk.
     init(_ file: FileHandle, name: String) {
         content = .file(file)
+        self.name = name
+    }
+
+    /// Sends a file while it is computed. A failure cuts the connection.
+    package init(name: String, _ write: @escaping @Sendable (Sink) async throws -> Void) {
+        content = .computed(write)
         self.name = name
     }
 
@@ -45,6 +55,11 @@ package struct Download: Sendable {
     private var body: ResponseBody {
         switch content {
         case .bytes(let bytes): ResponseBody(byteBuffer: ByteBuffer(bytes: bytes))
+        case .computed(let write):
+            ResponseBody { writer in
+                try await write { try await writer.write(ByteBuffer(bytes: $0)) }
+                try await writer.finish(nil)
+            }
         case .file(let file):
             ResponseBody { writer in
                 while let chunk = try file.read(upToCount: 64 * 1_024), !chunk.isEmpty {

@@ -45,7 +45,7 @@ package struct DeviceList: Sendable {
 }
 
 /// Finds devices. Their names are private and only in the portal; all else is in the node.
-package struct DeviceFinder {
+package struct DeviceFinder: Sendable {
     private let store: PortalStore
     private let client: NodeClient
     private let list: DeviceList
@@ -117,7 +117,7 @@ package struct DeviceFinder {
 
     /// All matches. They are read in the order of their numbers, which new readings cannot change
     /// between two pages.
-    func csv() async throws -> [UInt8] {
+    func writeCSV(to send: Download.Sink) async throws {
         var finder = self
         finder.query.order = .id
         finder.query.isDescending = false
@@ -126,16 +126,15 @@ package struct DeviceFinder {
             "name", "device", "ownerName", "owner", "kind", "country", "capacityWatts",
             "commissioned", "activity", "lastReading", "wattHours",
         ]
-        var bytes = DelimitedText.bytes(of: [header])
+        try await send(DelimitedText.bytes(of: [header]))
         var offset = 0
         var total = 0
         repeat {
             let page = try await finder.page(offset: offset, count: count)
-            for row in page.rows { bytes += DelimitedText.line(cells(row)).utf8 }
+            try await send(page.rows.flatMap { DelimitedText.line(cells($0)).utf8 })
             offset = offset + count
             total = page.total
         } while offset < total
-        return bytes
     }
 
     private func cells(_ row: DeviceList.Row) -> [String] {

@@ -32,7 +32,8 @@ struct DevicesPage: VisitorPage {
     }
 
     func export(_ query: FormValues) async throws -> PortalAnswer {
-        .file(try await finder(query).csv(), name: "devices.csv")
+        let finder: DeviceFinder = try await finder(query)
+        return .download(Download(name: "devices.csv") { try await finder.writeCSV(to: $0) })
     }
 
     private func finder(_ query: FormValues) async throws -> DeviceFinder {
