@@ -242,7 +242,7 @@ def main() -> None:
         browser = playwright.chromium.launch(
             executable_path=chromium, args=["--no-sandbox", "--disable-lcd-text"], timeout=1000 * TIMEOUT
         )
-        page = browser.new_page(viewport={"width": WIDTH, "height": 800})
+        page = browser.new_page(viewport={"width": WIDTH, "height": 800}, extra_http_headers={"Prefer": "wait=600"})
         page.set_default_timeout(1000 * TIMEOUT)
         reader = Reader(page, output, pictures)
         for part in (get_certificates, transfer, redeem, verify, review):

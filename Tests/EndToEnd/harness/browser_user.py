@@ -9,6 +9,7 @@ from axe_playwright_python.sync_playwright import Axe
 from harness.portal_browser import reloaded
 from harness.portal_client import PASSWORD, Client
 from harness.processes import PATIENCE, poll
+from harness.settings import WAITING
 
 
 class User:
@@ -16,7 +17,7 @@ class User:
 
     def __init__(self, browser, node, width=1280):
         self.node, self.clicks = node, 0
-        self.page = browser.new_context(viewport={"width": width, "height": 900}).new_page()
+        self.page = browser.new_context(viewport={"width": width, "height": 900}, extra_http_headers=WAITING).new_page()
         self.page.set_default_timeout(1_000 * PATIENCE)
 
     def visit(self, path):

@@ -6,7 +6,7 @@ from axe_playwright_python.sync_playwright import Axe
 
 from harness.portal_client import PortalNetwork
 from harness.processes import PATIENCE
-from harness.settings import CHROMIUM
+from harness.settings import CHROMIUM, WAITING
 
 
 def reloaded(page):
@@ -67,7 +67,7 @@ class PortalWalk(PortalNetwork):
         for mark, width, has_script in (("s", 390, False), ("l", 1280, True)):
             self.has_script = has_script
             context = self.browser.new_context(
-                viewport={"width": width, "height": 800}, java_script_enabled=has_script)
+                viewport={"width": width, "height": 800}, java_script_enabled=has_script, extra_http_headers=WAITING)
             self.addCleanup(context.close)
             page = context.new_page()
             page.set_default_timeout(1_000 * PATIENCE)

@@ -13,7 +13,7 @@ from harness.kill_steps import build_library
 from harness.page_text import words
 from harness.portal_client import PASSWORD, Client
 from harness.processes import poll
-from harness.settings import CHROMIUM
+from harness.settings import CHROMIUM, WAITING
 
 pytestmark = pytest.mark.heavy
 DAY = 86_400
@@ -84,7 +84,8 @@ def check_widths(urls, cookies):
     with playwright.sync_api.sync_playwright() as driver:
         browser = driver.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
         header = "; ".join(f"{name}={value}" for name, value in cookies.items())
-        page = browser.new_page(viewport={"width": 390, "height": 800}, extra_http_headers={"Cookie": header})
+        page = browser.new_page(viewport={"width": 390, "height": 800},
+                                extra_http_headers={"Cookie": header, **WAITING})
         for url in urls:
             page.goto(url)
             assert page.evaluate("document.documentElement.scrollWidth - innerWidth") <= 0, url

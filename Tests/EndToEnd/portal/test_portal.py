@@ -13,7 +13,7 @@ from harness import processes
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD, Client, PortalNetwork
 from harness.processes import PATIENCE
-from harness.settings import CHROMIUM
+from harness.settings import CHROMIUM, WAITING
 
 
 class PortalGuardTests(PortalNetwork):
@@ -216,7 +216,7 @@ class PortalGuardTests(PortalNetwork):
 class PortalWalkTests(PortalWalk):
     def walk(self, number, **options):
         self.has_script = options.get("java_script_enabled", True)
-        context = self.browser.new_context(**options)
+        context = self.browser.new_context(**options, extra_http_headers=WAITING)
         self.addCleanup(context.close)
         page = context.new_page()
         page.set_default_timeout(1_000 * PATIENCE)
@@ -293,7 +293,8 @@ class PortalWalkTests(PortalWalk):
         link, state = self.invite("Ines", self.initiative), None
         for width, scheme in ((390, "dark"), (1280, "light")):
             context = self.browser.new_context(
-                viewport={"width": width, "height": 900}, color_scheme=scheme, storage_state=state)
+                viewport={"width": width, "height": 900}, color_scheme=scheme, storage_state=state,
+                extra_http_headers=WAITING)
             self.addCleanup(context.close)
             page = context.new_page()
             page.set_default_timeout(1_000 * PATIENCE)
@@ -389,7 +390,7 @@ class PortalWalkTests(PortalWalk):
         self.network.kill()
         self.network.start()
         later = self.browser.new_context(
-            storage_state=state, java_script_enabled=self.has_script)
+            storage_state=state, java_script_enabled=self.has_script, extra_http_headers=WAITING)
         self.addCleanup(later.close)
         page = later.new_page()
         page.set_default_timeout(1_000 * PATIENCE)

@@ -13,7 +13,7 @@ import urllib.parse
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD
 from harness.processes import PATIENCE
-from harness.settings import CHROMIUM
+from harness.settings import CHROMIUM, WAITING
 
 
 @unittest.skipUnless(CHROMIUM, "there is no Chromium")
@@ -47,7 +47,7 @@ class ReservationWalkTests(PortalWalk):
 
     def check_as_a_stranger(self, statement):
         """Somebody without a login, at the public port."""
-        context = self.browser.new_context()
+        context = self.browser.new_context(extra_http_headers=WAITING)
         self.addCleanup(context.close)
         page, home = context.new_page(), f"http://127.0.0.1:{self.network.public}"
         page.set_default_timeout(1_000 * PATIENCE)

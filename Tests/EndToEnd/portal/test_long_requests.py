@@ -1,0 +1,95 @@
+"""Slow pages, forms and token calls continue in the background. `wait=0` makes every request count as slow."""
+
+import json
+import os
+import re
+import sys
+
+import pytest
+
+from harness import processes
+from harness.daily_readings import reads
+from harness.portal_browser import PortalWalk
+from harness.portal_client import PASSWORD, Client
+from harness.processes import PATIENCE
+from harness.settings import DREC, ROOT, WAITING
+
+AT_ONCE = {"Prefer": "respond-async, wait=0"}
+
+
+class LongRequests(PortalWalk):
+    def owner(self, login):
+        account, signer = self.register("developer")
+        self.drec("device", "import", self.write(
+            "devices.csv", f"name,country,lat,lon,kW,since\nhome,KEN,-1,{account[1:]},5,2021-01-05\n"), *signer)
+        self.drec("readings", "submit", self.write("reads.csv", reads("home", range(3), 10_000)), *signer)
+        return account, self.member(login, signer)
+
+    def start(self, user, method, path, values=None):
+        status, target, _ = user.ask(method, path, values, AT_ONCE)
+        self.assertEqual((status, target.rpartition("/")[0]), (303, "/my/progress"))
+        return target.partition("?")[0]
+
+    def test_a_page_is_shown_once_at_its_own_url_and_only_to_its_user(self):
+        _, user = self.owner("ann")
+        user.cookies["lang"] = "fr"
+        progress = self.start(user, "GET", "/my/devices?q=home")
+        self.assertEqual(self.member("stranger", self.buyer).ask("GET", progress)[0], 404)
+        self.assertRegex(Client(self.port).ask("GET", progress)[1], "^/my/login")
+        result = user.ask("GET", progress, headers=WAITING)[1]
+        self.assertRegex(result, r"^/my/devices\?q=home&result=\w+$")
+        self.assertEqual(user.ask("GET", result, headers=AT_ONCE)[2].partition("<h1>")[2].partition("</main>")[0],
+                         user.ask("GET", "/my/devices?q=home")[2].partition("<h1>")[2].partition("</main>")[0])
+        again = user.ask("GET", self.start(user, "GET", result), headers=WAITING)[1]
+        self.assertRegex(again, r"^/my/devices\?q=home&result=\w+$")
+
+    def test_a_form_keeps_its_result_or_its_problem_until_a_restart(self):
+        _, user = self.owner("ben")
+        transfer = {"deed": "transfer", "to": "A3", "amount": "2", "number": "ab" * 16}
+        progress = self.start(user, "POST", "/my/certificates/sign", transfer)
+        (receipt,) = {user.ask("GET", progress, headers=WAITING)[1] for _ in range(2)}
+        self.assertRegex(receipt, "^/my/receipts/")
+        refused = self.start(user, "POST", "/my/certificates/sign", {**transfer, "amount": "x", "number": "cd" * 16})
+        self.assertEqual(user.ask("GET", refused, headers=WAITING)[0], 422)
+        self.network.kill()
+        self.network.start()
+        self.assertIn("before you send it again", user.ask("GET", progress)[2])
+        self.assertEqual(user.ask("POST", "/my/certificates/sign", transfer)[1], receipt)
+
+    def test_a_token_polls_only_if_it_asks_to(self):
+        account, user = self.owner("cleo")
+        token, other = user.token(), user.token("other")
+
+        def call(path, headers, amount=None, key=token):
+            body = amount and json.dumps({"to": "A3", "kilowattHours": amount})
+            return Client(self.port).ask("POST" if body else "GET", path, body=body, headers={
+                "Authorization": f"Bearer {key}", "Content-Type": "application/json", **headers})
+
+        path = f"/v1/acting/{account}/transfers"
+        self.assertEqual(call(path, {"Prefer": "wait=0"}, 1)[0], 200)
+        status, url, text = call(path, AT_ONCE, 1)
+        self.assertEqual((status, json.loads(text)["request"]), (202, url))
+        self.assertEqual(call(url, WAITING, key=other)[0], 404)
+        self.assertIn("entry", json.loads(call(url, WAITING)[2]))
+        self.assertEqual(call(call(path, AT_ONCE, 1_000)[1], WAITING), call(path, {}, 1_000))
+
+    def test_a_browser_without_scripts_reaches_pages_and_files_by_itself(self):
+        self.owner("dan")
+        page = self.enterContext(self.browser.new_page(
+            java_script_enabled=False, extra_http_headers={"Prefer": "wait=0"}))
+        page.set_default_timeout(1_000 * PATIENCE)
+        page.goto(f"{self.home}/my/devices")
+        self.fill(page, login="dan", password=PASSWORD)
+        page.press("[name=password]", "Enter")
+        page.wait_for_url(re.compile(r"/my/devices\?result="))
+        with page.expect_download() as download:
+            page.click("a[href^='/my/devices.csv']")
+        self.assertIn(",30000", download.value.path().read_text())
+        self.assertEqual(page.inner_text("h1"), "Your file is ready")
+
+
+@pytest.mark.heavy
+def test_the_benchmark_walks_every_route_or_says_why_not():
+    script = os.path.join(ROOT, "Network", "bench_fleet_pages.py")
+    processes.run([sys.executable, script, "--drec", DREC, "--devices", "100", "--limit", "inf"],
+                  timeout=3 * PATIENCE, check=True)

@@ -1,0 +1,32 @@
+import Catalogue
+import Custody
+import Ledger
+import Primitives
+import Testing
+
+@testable import TradePages
+
+@Suite struct ProjectDraftsTests {
+    private func profile(_ values: [String: String]) -> ProjectProfile {
+        let salt: [UInt8] = Array(repeating: 0, count: Profile.saltByteCount)
+        return ProjectProfile(
+            Profile(fields: values.map { Profile.Field(name: $0, value: $1, salt: salt) }))
+    }
+
+    @Test func `the largest project comes first, in as many pages as it needs`() {
+        var drafts: ProjectDrafts = ProjectDrafts()
+        drafts.add(
+            DeviceID(1),
+            profile(["projectName": "Clinic", "impactStory": "Cold chain", "SDGBenefits": "3, 7"]))
+        let home: ProjectProfile = profile(["projectName": "Homes"])
+        for number: UInt64 in 2...10_002 { drafts.add(DeviceID(number), home) }
+        let pages: [ProjectPresentation] = drafts.pages
+        #expect(pages.map(\.name) == ["Homes", "Homes", "Clinic", "", ""])
+        #expect(
+            pages.map(\.devices.text) == [
+                "D2..10001", "D10002", "D1", "D1..10000", "D10001..10002",
+            ])
+        #expect(pages.map(\.story) == ["", "", "Cold chain", "Cold chain", ""])
+        #expect(pages[2].goals.map(\.rawValue).sorted() == [3, 7])
+    }
+}
