@@ -8,7 +8,8 @@ import Markup
 struct ProgressView {
     let request: LongRequest
 
-    var page: PortalPage {
+    /// - Parameter refresh: 0 for the first one, which a reload would send as a form again.
+    func page(refresh: Int) -> PortalPage {
         let title: Phrase = Phrase("Working on your request")
         let amount: HTML? = request.progress.stage.map {
             " max=\"\($0.total)\" value=\"\($0.done)\""
@@ -21,7 +22,7 @@ struct ProgressView {
         var page: PortalPage = PortalPage(
             title, body: .narrow(.paragraph(bar), .paragraph(time, advice)))
         page.status = .accepted
-        page.refresh = 1
+        page.refresh = refresh
         page.refreshTarget = .progress(request.id)
         return page
     }

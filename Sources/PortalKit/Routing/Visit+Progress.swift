@@ -47,7 +47,7 @@ extension Visit {
         }
         return switch outcome {
         case .finished(let finished): finished.answer
-        case .continuing(let running): .redirect(.progress(running.id).with("new", "yes"))
+        case .continuing(let running): .page(ProgressView(request: running).page(refresh: 0))
         }
     }
 
@@ -56,11 +56,9 @@ extension Visit {
         guard let running = requests.find(id, of: sender) else {
             return .page(ProgressView.unknown)
         }
-        // The browser has just waited, and has nothing to show yet.
-        let isNew: Bool = request.uri.queryParameters.has("new")
-        let wait: Duration = isNew ? .zero : request.preferredWait
-        guard let finished: Finished = try await running.result(within: wait) else {
-            return .page(ProgressView(request: running).page)
+        guard let finished: Finished = try await running.result(within: request.preferredWait)
+        else {
+            return .page(ProgressView(request: running).page(refresh: 1))
         }
         guard let url = finished.url else { return finished.answer }
         let separator: String = url.text.contains("?") ? "&" : "?"

@@ -26,9 +26,9 @@ class LongRequests(PortalWalk):
         return account, self.member(login, signer)
 
     def start(self, user, method, path, values=None):
-        status, target, _ = user.ask(method, path, values, AT_ONCE)
-        self.assertEqual((status, target.rpartition("/")[0]), (303, "/my/progress"))
-        return target.partition("?")[0]
+        status, _, page = user.ask(method, path, values, AT_ONCE)
+        self.assertEqual((status, "<progress" in page), (202, True))
+        return re.search(r'content="0; url=(/my/progress/\w+)"', page)[1]
 
     def test_a_page_is_shown_once_at_its_own_url_and_only_to_its_user(self):
         _, user = self.owner("ann")
