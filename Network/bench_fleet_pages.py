@@ -1,111 +1,64 @@
 #!/usr/bin/env python3
-"""Compares a fleet's portal pages and its idle node with those of 100 devices.
+"""Times every page, form and token call of the portal, for a large fleet and for 100 devices.
 
-    Network/bench_fleet_pages.py --drec .build/release/drec
+    Network/bench_fleet_pages.py --drec .build/release/drec --keep /var/tmp/fleets
 
-Each fleet gets an authority of its own, and uploads its devices and three daily files. Standard library only.
+Each fleet has one authority and a year of monthly readings. The script fails if a response takes longer than the limit,
+or if a route is neither walked nor listed in fleet_walk/routes.py. Showing progress counts as a response, and so does
+the start of a download. Standard library only.
 """
 
 import argparse
-import datetime
 import os
 import pathlib
-import statistics
 import sys
-import time
+import tempfile
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "Tests" / "EndToEnd"))
 
-PAGES = (
-    "/my",
-    "/my/devices",
-    "/my/devices?q=roof-77",
-    "/my/devices?q=no-such-name",
-    "/my/devices/D50",
-    "/my/readings",
-    "/my/certificates",
-    "/my/statements",
-    "/my/reservations",
-    "/my/market",
-    "/my/activity",
-    "/my/search?q=roof-77",
-)
-IDLE_SECONDS = 30
-
-
-def processor_seconds(process: int) -> float:
-    fields = pathlib.Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
-def idle_share(process: int) -> float:
-    """The share of one core that the node uses without requests."""
-    before = processor_seconds(process)
-    time.sleep(IDLE_SECONDS)
-    return (processor_seconds(process) - before) / IDLE_SECONDS
-
-
-def tables(devices: int) -> list[tuple[str, str]]:
-    header = (
-        "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,commissioningDate,projectName\n"
-    )
-    rows = (f"roof-{number},-1.2,36.8,KEN,ES100,TC120,5,2020-01-01,Roof {number}\n" for number in range(devices))
-    found = [("devices", header + "".join(rows))]
-    for ago in (5, 4, 3):
-        start, end = (datetime.date.today() - datetime.timedelta(days) for days in (ago, ago - 1))
-        rows = (f"roof-{number},{start}T00:00Z,{end}T00:00Z,{6000 + number % 4000}\n" for number in range(devices))
-        found.append(("reads", "device,start,end,wh\n" + "".join(rows)))
-    return found
-
-
-def measure(devices: int) -> tuple[dict[str, float], float]:
-    """Returns the median milliseconds of each page, and the idle node's share of a core."""
-    # It takes the program's path from the environment as it is loaded. Tests are not type-checked.
-    from harness.portal_client import PortalNetwork  # type: ignore[import-not-found]
-
-    PortalNetwork.setUpClass()
-    network = PortalNetwork()
-    try:
-        person = network.member("ann", network.developer)
-        for kind, table in tables(devices):
-            began = time.monotonic()
-            _, job, _ = person.upload(table, kind=kind)
-            while 'method="post"' not in person.ask("GET", job)[2].partition('class="fields"')[2]:
-                time.sleep(0.2)
-            reviewed = time.monotonic()
-            person.ask("POST", job, {})
-            while "<h2>Done" not in person.ask("GET", job)[2]:
-                time.sleep(0.2)
-            print(
-                f"{devices} devices, {kind}: reviewed in {reviewed - began:.1f} s, "
-                f"recorded in {time.monotonic() - reviewed:.1f} s"
-            )
-        pages = {}
-        for page in PAGES:
-            times = []
-            for _ in range(21):
-                began = time.monotonic()
-                status = person.ask("GET", page)[0]
-                times.append(1_000 * (time.monotonic() - began))
-                if status >= 400:
-                    sys.exit(f"{page} answers {status}")
-            pages[page] = statistics.median(times)
-        return pages, idle_share(network.network.process.pid)
-    finally:
-        PortalNetwork.tearDownClass()
+SMALL = 100
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--drec", default=".build/release/drec", help="the program, release build")
-    parser.add_argument("--devices", type=int, default=100_000, help="devices of the large fleet")
+    parser.add_argument("--devices", type=int, default=100_000, help=f"devices of the large fleet, at least {SMALL}")
+    parser.add_argument("--limit", type=float, default=1, help="seconds that a response may take")
+    parser.add_argument("--keep", help="a folder that keeps the fleets for later runs, which walk copies of them")
     arguments = parser.parse_args()
+    if arguments.devices < SMALL:
+        parser.error(f"--devices must be at least {SMALL}")
     os.environ["DREC"] = os.path.abspath(arguments.drec)
-    (few, few_idle), (many, many_idle) = measure(100), measure(arguments.devices)
-    for page in PAGES:
-        print(f"{page:<30} {few[page]:6.1f} ms {many[page]:8.1f} ms {many[page] / few[page]:6.1f} times")
-    print(f"{'idle node, of one core':<30} {few_idle:9.2%} {many_idle:11.2%}")
+    # The tests' harness reads the program's path as it is loaded.
+    from fleet_walk import routes
+    from fleet_walk.fleet import Fleet
+    from fleet_walk.walk import Walk
+
+    fleets: list[Fleet] = []
+    problems: list[str] = []
+    for devices in sorted({SMALL, arguments.devices}):
+        with tempfile.TemporaryDirectory() as scratch:
+            fleet = Fleet(pathlib.Path(scratch, "net"), devices)
+            with fleet.running(pathlib.Path(arguments.keep or scratch, f"fleet-{devices}")):
+                Walk(fleet).run()
+                problems += routes.problems(fleet.get("/openapi.json"), fleet.log.requests)
+            fleets.append(fleet)
+
+    print(f"\nMilliseconds until the result with {SMALL} devices. Then, with {arguments.devices}: until the first")
+    print("response, for the slowest update of its progress, and until the result.")
+    for label, timing in sorted(fleets[-1].log.timings.items(), key=lambda item: item[1].total):
+        small = fleets[0].log.timings.get(label)
+        figures = (small.total if small else 0, timing.first, timing.update, timing.total)
+        print(*(f"{1000 * seconds:6.0f}" if seconds else "     -" for seconds in figures), label)
+    for fleet in fleets:
+        problems += [
+            f"{label} took {timing.first:.2f} s with {fleet.devices} devices"
+            for label, timing in fleet.log.timings.items()
+            if timing.first > arguments.limit
+        ]
+    if problems:
+        sys.exit("\n".join(dict.fromkeys(problems)))
 
 
 if __name__ == "__main__":

@@ -22,7 +22,8 @@ class LongRequests(PortalWalk):
         account, signer = self.register("developer")
         self.drec("device", "import", self.write(
             "devices.csv", f"name,country,lat,lon,kW,since\nhome,KEN,-1,{account[1:]},5,2021-01-05\n"), *signer)
-        self.drec("readings", "submit", self.write("reads.csv", reads("home", range(3), 10_000)), *signer)
+        table = "".join(["device,start,end,wh\n", *reads("home", range(3), 10_000)])
+        self.drec("readings", "submit", self.write("reads.csv", table), *signer)
         return account, self.member(login, signer)
 
     def start(self, user, method, path, values=None):

@@ -1,0 +1,142 @@
+"""A network of one authority, in which one owner has home systems with a year of readings."""
+
+import contextlib
+import datetime
+import itertools
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import time
+from collections.abc import Iterator
+from typing import Any
+
+# Tests are not type-checked.
+from harness import processes  # type: ignore[import-not-found]
+from harness.vendor_cloud import VendorCloud  # type: ignore[import-not-found]
+
+from fleet_walk.client import TIMEOUT, Client, Log
+
+ACCOUNTS = {"initiative": "A1", "developer": "A2", "buyer": "A3", "auditor": "A4", "metering-operator": "A5"}
+PASSWORD = "correct horse battery staple"
+TODAY = datetime.date.today()
+#: The year of the readings. The walk adds some for the days before it, and for the day after it.
+YEAR = (TODAY - datetime.timedelta(2)).year - 1
+
+
+def device_table(numbers: range) -> str:
+    rows = (
+        f"home-{number},KEN,{number % 300 / 100},{36 + number // 300 % 300 / 100:.2f},0.1,2020-01-01,"
+        f"Solar Home System,Residential,District {number // 2500}\n"
+        for number in numbers
+    )
+    header = "externalId,countryCode,latitude,longitude,capacity,commissioningDate,deviceDescription,offTaker"
+    return header + ",projectName\n" + "".join(rows)
+
+
+def reading_table(numbers: range, start: datetime.date, end: datetime.date, daily_wh: int = 300) -> str:
+    days = (end - start).days
+    rows = (f"home-{number},{start}T00:00Z,{end}T00:00Z,{days * daily_wh + number % 50}\n" for number in numbers)
+    return "device,start,end,wh\n" + "".join(rows)
+
+
+class Fleet:
+    def __init__(self, folder: pathlib.Path, devices: int) -> None:
+        self.folder = folder
+        self.devices = devices
+        self.log = Log()
+        self.ports: dict[str, int] = {name: processes.free_port() for name in ("public", "member", "portal")}
+        self.config = folder / "node-0" / "node.json"
+        self.cloud = VendorCloud("huawei")
+        self.node: subprocess.Popen[bytes]
+
+    @contextlib.contextmanager
+    def running(self, kept: pathlib.Path) -> Iterator[None]:
+        if kept.exists():
+            shutil.copytree(kept, self.folder)
+        else:
+            self.run("network", "new", str(self.folder))
+            with self.serving():
+                self.populate()
+            shutil.copytree(self.folder, kept.with_suffix(".new"), dirs_exist_ok=True)
+            kept.with_suffix(".new").rename(kept)
+        # Writing the copy back would delay the node's first syncs.
+        os.sync()
+        with self.serving():
+            yield
+
+    @contextlib.contextmanager
+    def serving(self) -> Iterator[None]:
+        settings = json.loads(self.config.read_text())
+        for name, port in self.ports.items():
+            settings["node"].setdefault(name, {})["port"] = port
+        settings["node"]["portal"]["sponsor"] = ACCOUNTS["initiative"]
+        self.config.write_text(json.dumps(settings))
+        self.cloud.write_override(self.config.parent / "portal" / "connectors")
+        command = [os.environ["DREC"], "node", "run", "--config", str(self.config), "--log-level", "error"]
+        self.node = processes.start(command, stdout=subprocess.DEVNULL)
+        try:
+            processes.poll("the node is ready", self.is_ready, TIMEOUT)
+            yield
+        finally:
+            self.node.terminate()
+            self.node.wait(TIMEOUT)
+
+    def is_ready(self) -> bool:
+        if self.node.poll() is not None:
+            raise SystemExit("The node has ended.")
+        try:
+            return bool(self.get("/v1/status")["ready"])
+        except OSError:
+            return False
+
+    def populate(self) -> None:
+        began = time.monotonic()
+        for role in list(ACCOUNTS)[1:]:
+            details = ["--kind", role, "--name", role, "--country", "KEN", "--new-key", self.key(role)]
+            self.run("account", "register", *details, by="initiative")
+        # Through the portal, so that it knows the devices' names.
+        program = self.program(self.user("developer", "installer"))
+        job = program.send("POST", "/v1/acting/A2/devices", device_table(range(self.devices)), "text/csv").json
+        if job["recorded"] != self.devices:
+            raise SystemExit(f"The devices were not registered: {job}")
+        months = [datetime.date(YEAR + month // 12, month % 12 + 1, 1) for month in range(13)]
+        path = self.folder / "readings.csv"
+        for start, end in itertools.pairwise(months):
+            path.write_text(reading_table(range(self.devices), start, end))
+            self.run("readings", "submit", str(path), by="developer")
+        self.log = Log()
+        print(f"{self.devices} devices with their readings: {time.monotonic() - began:.0f} s", flush=True)
+
+    def key(self, role: str) -> str:
+        return str(self.folder / "keys" / f"{role}.key")
+
+    def run(self, *arguments: str, by: str = "") -> str:
+        signer = ["--key", self.key(by), "--account", ACCOUNTS[by]] if by else []
+        urls = {f"DREC_{name.upper()}": f"http://127.0.0.1:{self.ports[name]}" for name in ("public", "member")}
+        command = [os.environ["DREC"], *arguments, *signer]
+        return str(processes.run(command, timeout=TIMEOUT, check=True, env=os.environ | urls).stdout)
+
+    def get(self, path: str) -> Any:
+        return Client("", self.ports["portal"], Log()).exchange("GET", path).json
+
+    def client(self, name: str, token: str = "") -> Client:
+        return Client(name, self.ports["portal"], self.log, token)
+
+    def user(self, role: str, login: str) -> Client:
+        link = self.run("portal", "invite", login, "--config", str(self.config), by=role)
+        code = link.strip().partition("code=")[2]
+        user = self.client(role)
+        user.get(f"/my/join?code={code}")
+        user.post("/my/join", code=code, login=login, name=login, password=PASSWORD)
+        return user
+
+    def program(self, user: Client) -> Client:
+        page = user.post("/my/people", do="program", program="script", lent="all", days="1")
+        return self.client(user.name, page.find(r"drec_[0-9a-f]{64}"))
+
+    def memory(self) -> int:
+        """The node's own memory in MB, without mapped files."""
+        status = pathlib.Path(f"/proc/{self.node.pid}/status").read_text()
+        return int(status.partition("RssAnon:")[2].split()[0]) // 1024

@@ -1,0 +1,78 @@
+"""The portal's routes, from its sources and its OpenAPI document, and the reasons why some are not walked."""
+
+import pathlib
+import re
+from collections.abc import Iterator
+from typing import Any
+
+SOURCES = pathlib.Path(__file__).resolve().parents[2] / "Sources"
+
+NOT_WALKED: dict[str, list[str]] = {
+    "They concern a login, a key or a setting, and read no devices.": [
+        "POST /my/code", "POST /my/you", "POST /my/keys", "POST /my/sheet", "POST /my/recover", "POST /my/move",
+        "POST /my/email", "GET /my/email/confirm", "POST /my/email/confirm", "POST /my/webhooks", "POST /my/network",
+        "POST /v1/acting/*/account-recover", "POST /v1/acting/*/account-veto",
+    ],
+    "They concern an account that has no devices yet.": [
+        "POST /my/register", "GET /my/applications/*", "POST /api/user/register",
+    ],
+    "They store or send one text or file.": ["POST /my/report", "GET /v1/acting/*/documents/*/*"],
+    "They act on one offer or registry request. That takes an attested MWh, more than the small fleet attests.": [
+        "POST /my/market", "GET /my/market/*", "POST /my/market/*", "POST /my/official", "GET /my/registry",
+        "GET /my/registry/*", "POST /my/registry/*",
+    ],
+    "They are walked whenever another request is slow.": ["GET /my/progress/*", "GET /v1/acting/*/requests/*"],
+}
+
+#: The pages that a loop registers, by the expression in its body.
+LOOPS = {
+    ".documents(kind)": ["cases", "papers"],
+    "thread": ["cases/*", "papers/*"],
+    ".jobRows(list.rawValue).route": ["jobs/*/refused.csv", "jobs/*/devices.csv", "jobs/*/changes.csv"],
+    ".anyRoute": [],
+}
+
+
+def pages() -> Iterator[str]:
+    urls = (SOURCES / "Custody/Links/PortalURL+Pages.swift").read_text()
+    paths = dict(LOOPS)
+    for name, path in re.findall(r'let (\w+): PortalURL = PortalURL\(page: "(.*?)"', urls):
+        paths[f".{name}"] = [path]
+        paths[f".{name}.csv"] = [f"{path}.csv"]
+    for name, path, suffix in re.findall(r'let (\w+): Pattern<.*> = Pattern\("(.*?)"(?:, suffix: "(.*?)")?', urls):
+        paths[f".{name}.route"] = [f"{path}/*{suffix}"]
+    for file in SOURCES.rglob("*.swift"):
+        text = file.read_text()
+        if "router: PageRouter" not in text:
+            continue
+        for call, arguments in re.findall(r"(?s)\brouter\.(\w+)\((.*?)\) \{", text):
+            method, _, url = arguments.rpartition(", ")
+            if url not in paths:
+                raise SystemExit(f"{file.name} has a route that {__file__} cannot read: {arguments}")
+            methods = ["get", "post"] if method == "method" else [method.lstrip(".") or call.removesuffix("Files")]
+            yield from (f"{one.upper()} /my/{path}".rstrip("/") for one in methods for path in paths[url])
+
+
+def token_routes(openapi: Any) -> Iterator[str]:
+    for path, operations in openapi["paths"].items():
+        for method, operation in operations.items():
+            if operation.get("security") == [{"token": []}]:
+                yield method.upper() + " " + re.sub(r"\{\w+\}", "*", path)
+
+
+def platform_routes() -> Iterator[str]:
+    text = (SOURCES / "Endpoints/Platform/PlatformRoute.swift").read_text()
+    for method, path in re.findall(r'Self\(\s*\.(\w+), "(.*?)"', text):
+        yield f"{method.upper()} /api/{path}"
+
+
+def problems(openapi: Any, requests: set[str]) -> list[str]:
+    # A request counts for the most specific route that matches it.
+    routes = sorted({*pages(), *token_routes(openapi), *platform_routes()}, key=lambda route: route.count("*"))
+    patterns = {route: re.compile(re.escape(route).replace(r"\*", "[^/]+")) for route in routes}
+    walked = {next((route for route in routes if patterns[route].fullmatch(one)), "") for one in requests} - {""}
+    excused = {route for group in NOT_WALKED.values() for route in group}
+    print(f"{len(walked)} of {len(routes)} routes were walked.")
+    found = [f"{route} is neither walked nor listed" for route in sorted(set(routes) - walked - excused)]
+    found += [f"{route} is listed, but does not exist" for route in sorted(excused - set(routes))]
+    return found
