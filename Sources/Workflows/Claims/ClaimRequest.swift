@@ -61,9 +61,11 @@ package struct ClaimRequest: Codable, Sendable {
                     Int($0.start.rawValue)..<Int($0.end.rawValue), wattHours: Int($0.wattHours),
                     other: Int($0.otherWattHours))
             }
+            let local: Range<Int> = try localPeriod(of: rows, in: zone)
             var site: ConsumptionSite = ConsumptionSite(
-                name: source.name, country: "\(source.country)",
-                period: try localPeriod(of: rows, in: zone), rows: rows)
+                name: source.name, country: "\(source.country)", period: local,
+                rows: rows.alignedToMonths(of: period, offset: period.lowerBound - local.lowerBound)
+            )
             (site.average, site.residual) = (
                 source.average.map(Int.init), source.residual.map(Int.init)
             )

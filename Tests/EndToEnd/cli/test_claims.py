@@ -44,6 +44,17 @@ class ClaimTests(ClaimNetwork):
             done = processes.run([DREC, "claim", "report", path], cwd=start, env=self.network.environment())
             self.assertEqual((done.returncode, report.exists()), (0, True), path + done.stderr)
 
+    def test_monthly_bills_stay_in_their_months_through_summer_time(self):
+        bills = {month: 1_000_000 + month % 3 * 500_000 for month in range(1, 13)}
+        lines = "".join(f"Berlin,DEU,2025-{month:02},{energy}\n" for month, energy in bills.items())
+        for zone in ("Europe/Berlin", "Australia/Sydney"):
+            plan = self.plan(lines, "--time-zone", zone, period=("--year", "2025"), columns="site,country,month,wh")
+            [market] = plan["forecast"]["markets"]
+            self.assertEqual([month["demand"] for month in market["months"]], list(bills.values()), zone)
+
+    def test_a_unit_that_contradicts_the_file_is_to_be_left_out(self):
+        self.refused(*self.planning(nairobi(2000), "--unit", "MWh"), says="Leave out --unit.")
+
     def test_the_worked_example_is_right_to_the_gram(self):
         series = self.example()
         self.holder = self.buyer
