@@ -70,27 +70,43 @@ package enum Share: String, CaseIterable, Sendable {
     /// The resource in words, with a limit in the rule's unit.
     func phrase(limit: Int) -> Phrase {
         switch self {
-        case .requests, .inboxRequests: Phrase("{limit} requests at once", ["limit": limit])
+        case .requests, .inboxRequests:
+            Phrase("{count} request at once", plural: "{count} requests at once", count: limit)
         case .arrivingFiles: Phrase("{limit} MB of files that arrive at once", ["limit": limit])
         case .receivedFiles: Phrase("{limit} MB of files a day", ["limit": limit])
-        case .forms: Phrase("{limit} forms an hour", ["limit": limit])
+        case .forms: Phrase("{count} form an hour", plural: "{count} forms an hour", count: limit)
         case .pendingTransactions: Phrase("{limit} MB of pending transactions", ["limit": limit])
         case .transactions: Phrase("{limit} MB of transactions a day", ["limit": limit])
         case .profiles: Phrase("{limit} MB of profiles a day", ["limit": limit])
-        case .documents: Phrase("{limit} documents a day", ["limit": limit])
-        case .threadDocuments: Phrase("{limit} documents in one thread", ["limit": limit])
+        case .documents:
+            Phrase("{count} document a day", plural: "{count} documents a day", count: limit)
+        case .threadDocuments:
+            Phrase(
+                "{count} document in one thread", plural: "{count} documents in one thread",
+                count: limit)
         case .publicDocuments: Phrase("{limit} MB of project pages", ["limit": limit])
         case .privateDocuments: Phrase("{limit} MB of private documents", ["limit": limit])
-        case .uploads: Phrase("{limit} uploads that are not recorded yet", ["limit": limit])
+        case .uploads:
+            Phrase(
+                "{count} upload that is not recorded yet",
+                plural: "{count} uploads that are not recorded yet", count: limit)
         case .uploadFiles:
             Phrase("{limit} MB of uploads that are not recorded yet", ["limit": limit])
         case .reportFiles: Phrase("{limit} MB of reports", ["limit": limit])
-        case .confirmationMails: Phrase("{limit} confirmation mails a day", ["limit": limit])
-        case .applications, .moves: Phrase("{limit} applications a day", ["limit": limit])
-        case .abuseReports: Phrase("{limit} reports an hour", ["limit": limit])
+        case .confirmationMails:
+            Phrase(
+                "{count} confirmation mail a day", plural: "{count} confirmation mails a day",
+                count: limit)
+        case .applications, .moves:
+            Phrase("{count} application a day", plural: "{count} applications a day", count: limit)
+        case .abuseReports:
+            Phrase("{count} report an hour", plural: "{count} reports an hour", count: limit)
         case .waitingApplications, .waitingMoves:
-            Phrase("{limit} applications that wait", ["limit": limit])
-        case .waitingAbuseReports: Phrase("{limit} reports that wait", ["limit": limit])
+            Phrase(
+                "{count} application that waits", plural: "{count} applications that wait",
+                count: limit)
+        case .waitingAbuseReports:
+            Phrase("{count} report that waits", plural: "{count} reports that wait", count: limit)
         case .applicationFiles: Phrase("{limit} MB of applicants’ papers", ["limit": limit])
         }
     }

@@ -32,6 +32,9 @@ package struct ShareExceeded: Error, Equatable, Sendable, CustomStringConvertibl
                 "Try again in {count} second.", plural: "Try again in {count} seconds.",
                 count: seconds)
         }
+        guard seconds <= 7_200 else {
+            return Phrase("Try again in {hours} hours.", ["hours": (seconds + 3_599) / 3_600])
+        }
         return Phrase("Try again in {minutes} minutes.", ["minutes": (seconds + 59) / 60])
     }
 }

@@ -26,6 +26,14 @@ import Testing
         try book.spend(of: .documents, for: ann, at: Timestamp(noon.rawValue + 432))
     }
 
+    @Test func `a limit of one is singular, and a long wait is in hours`() {
+        let refusal = ShareExceeded(
+            share: .documents, limit: 1, isCommon: false, retrySeconds: 86_400)
+        #expect(
+            refusal.description
+                == "You have reached the limit of 1 document a day. Try again in 24 hours.")
+    }
+
     @Test func `many visitors reach a common limit, and no account does`() throws {
         let book = ShareBook()
         for visitor in 0..<500 {

@@ -51,12 +51,23 @@ struct LinkReviewView {
             ConfirmationPage.title, menu: .sources,
             subtitle: .link(connection.path, HTML(user: connection.name)),
             actions: CredentialsForm.steps(2), hasProblems: form.hasProblems,
-            body: problem + table + confirmation)
+            body: problem + sumWarning + table + confirmation)
         // Reloading clears the tick, so it is slow once there is something to read.
         if isFetching, !form.hasProblems, listing.sites.contains(where: { $0.due != nil }) {
             page.refresh = days.isEmpty ? 3 : 15
         }
         return page
+    }
+
+    /// A logger often sends one inverter's energy under several names.
+    private var sumWarning: HTML {
+        guard connection.inbox != nil, !shared.isEmpty else { return .empty }
+        return .notice(
+            tr(
+                """
+                Several counters of one device are added up. Two counters of one inverter, such \
+                as its total and one of its strings, count the same energy twice: remove one.
+                """), .waiting)
     }
 
     private func row(_ site: Site) -> [HTML] {
@@ -75,6 +86,8 @@ struct LinkReviewView {
                 .status(tr("Unusual for its size"), .bad)
             } else if min(listed, capacity) * 4 < max(listed, capacity) * 3 {
                 .status(tr("Capacities differ"), .waiting)
+            } else if isShared, connection.inbox != nil {
+                .status(tr("Added to another counter"), .waiting)
             } else if yield != nil {
                 .status(tr("Plausible"), .good)
             } else {

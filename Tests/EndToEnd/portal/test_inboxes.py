@@ -128,6 +128,7 @@ class InboxTests(unittest.TestCase):
             table = f"site,device\n{inbox.series()[name]},{device}\n"
             self.portal.person.upload(table, inbox.path + "/link", do="all", zone=ZONE, scale="1 kWh")
             self.assertEqual("Only without a battery" in inbox.text("/review"), is_output, name)
+            self.assertEqual("the same energy twice" in inbox.text("/review"), name != "AB12 pvenergytotal", name)
             self.assertEqual(inbox.send_confirmation()[0], 422 if is_output else 303, name)
             if is_output:
                 inbox.confirm(noBattery="yes")

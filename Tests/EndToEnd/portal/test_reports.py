@@ -115,6 +115,10 @@ def test_a_buyer_gets_from_its_file_to_a_report_despite_a_kill(site):
         user.sees("60.0%", "<i>Works", "Ruiru School", "4 · 7", "0.183", "0.0732", "0.732")
         assert redeemed(site) == 1_830
         assert "complian" not in user.text().lower()
+        user.page.set_viewport_size({"width": 390, "height": 900})
+        wrapping = user.page.locator("td.n").evaluate_all(
+            "cells => cells.map(cell => getComputedStyle(cell, '::before').whiteSpace)")
+        assert set(wrapping) == {"normal"}, "a long label must wrap, or it runs into its number"
         user.look("report")
         folder = os.environ.get("DREC_SCREENSHOTS")
         paper = user.page.pdf(prefer_css_page_size=True, path=folder and f"{folder}/report.pdf")
