@@ -1,4 +1,5 @@
 import Foundation
+import Mutations
 
 /// Reports on consumption, whatever corrections and sanctions the story has left.
 extension World {
@@ -11,13 +12,7 @@ extension World {
             $0.status == "redeemed" || redeeming && $0.range.vintage == year
         }
         for owner in Set(holders.map(\.owner)).sorted() {
-            try write(
-                "use.csv",
-                ["site,country,month,kWh"] + (1...4).map { "Works,USA,\(year)-0\($0),\(use)" })
-            let plan = "claim plan @use.csv --beneficiary Acme --year \(year) --account \(owner)"
-            require(
-                try execute("\(plan) --out @\(owner)", publicAddress).isAccepted, .recovery,
-                "a claim cannot be planned")
+            try planClaim(of: owner, year: year, kilowattHours: [use, use, use, use])
             guard !suspended.contains(owner), !redeeming || !seen.owes(owner) else { continue }
             if redeeming { try interrupt("claim redeem @\(owner) --yes", as: owner) }
             require(
@@ -35,5 +30,33 @@ extension World {
                 .outside, "a report has other energy than was redeemed",
                 "\(String(describing: found)), not \(sound) kWh of \(redeemed)")
         }
+    }
+
+    /// Plans from the export of the holder's utility, whose shape must not change any month.
+    private func planClaim(of owner: String, year: Int, kilowattHours: [Int]) throws {
+        struct Month: Decodable { let demand: Int }
+        struct Market: Decodable { let months: [Month] }
+        struct Forecast: Decodable { let markets: [Market] }
+        struct Plan: Decodable { let forecast: Forecast }
+
+        // The story's own dice stay untouched, so that a new shape changes no seed's actions.
+        var random: SmallRandom = SmallRandom(
+            seed: owner.utf8.reduce(seed) { $0 &* 31 &+ UInt64($1) })
+        let shapes: [ConsumptionExport.Shape] = ConsumptionExport.Shape.allCases
+        let shape: ConsumptionExport.Shape = shapes[Int(random.below(UInt64(shapes.count)))]
+        try write(
+            "use.csv",
+            ConsumptionExport(shape: shape, year: year, kilowattHours: kilowattHours).lines)
+        let plan: String = "claim plan @use.csv --beneficiary Acme --year \(year) --out @\(owner)"
+        let outcome: Outcome = try execute(
+            "\(plan) --account \(owner) \(ConsumptionExport.options) --json", publicAddress)
+        require(outcome.isAccepted, .recovery, "a claim cannot be planned")
+        guard outcome.isAccepted else { return }
+        let found: [Int] = try decoder.decode(Plan.self, from: outcome.output)
+            .forecast.markets.flatMap(\.months).map(\.demand)
+        let idle: [Int] = Array(repeating: 0, count: 12 - kilowattHours.count)
+        require(
+            found == kilowattHours.map { $0 * 1_000 } + idle, .truth,
+            "a claim has other consumption than its site", "\(shape): \(found)")
     }
 }
