@@ -123,4 +123,20 @@ struct CounterTests {
         #expect(try TestFiles.question(text) == .counterOrEnergy)
         #expect(try TestFiles.wattHours(text) { $0.kind = .aggregate } == 400)
     }
+
+    @Test(
+        "A short climb under a neutral name is a question, and a day's curve is not",
+        arguments: [1, 3])
+    func shortClimb(days: Int) throws {
+        func text(_ daylight: [Int]) -> String {
+            let night = Array(repeating: 0, count: 9)
+            let values = (0..<days).flatMap { _ in night + daylight + night }
+            return rows("Energy", from: newYear, values, step: 3_600)
+        }
+        let counter = text([2, 6, 12, 17, 20, 21])
+        #expect(try TestFiles.question(counter) == .counterOrEnergy)
+        #expect(try TestFiles.wattHours(counter) { $0.kind = .aggregate } == 21 * days)
+        #expect(try TestFiles.wattHours(counter) { $0.kind = .history } == 78 * days)
+        #expect(try TestFiles.wattHours(text([2, 4, 6, 5, 3, 1])) == 21 * days)
+    }
 }

@@ -215,7 +215,9 @@ extension DeviceLayoutTests {
             ("Off-grid", "no", "doubt"), ("Unit", "Wp", "doubt"), ("Technology", "Mono-Si", "fine"),
             ("Connection", "Off-grid", "fine"), ("Country name", "Uganda", "doubt"),
             ("Pays", "Kenya", "fine"), ("Status", "Planned", "doubt"),
-            ("Village", "Wind Hill", "fine"),
+            ("Village", "Wind Hill", "fine"), ("Capacity (W)", "5", "doubt"),
+            ("Capacity (W)", "5000", "fine"), ("Size MWp", "5", "doubt"),
+            ("Panel power (W)", "400", "fine"),
         ])
     func unreadColumns(name: String, cell: String, expected: String) throws {
         let text = """

@@ -182,4 +182,25 @@ struct LayoutTests {
         #expect(reads.map(\.externalID.text) == ["1", "2"])
         #expect(reads.allSatisfy { $0.start?.description == "2026-01-31T00:00:00Z" })
     }
+
+    @Test(
+        "A summary covers the periods of the first and the last row",
+        arguments: [
+            ("Month,Yield Wh\n2026-01,5\n2026-02,4", "2026-01-01", "2026-02-28"),
+            ("Date,Yield Wh\n2026-01-31,5\n2026-02-28,4", "2026-01-01", "2026-02-28"),
+            ("Date,Yield Wh\n2026-01-05,5\n2026-01-12,4\n2026-01-19,6", "2026-01-05", "2026-01-25"),
+            ("End,Yield Wh\n2026-01-05 00:00,5\n2026-01-06 00:00,4", "2026-01-04", "2026-01-05"),
+        ])
+    func coveredDays(text: String, first: String, last: String) throws {
+        let options = ReadOptions(deviceExternalID: ExternalID("roof"))
+        let file = try ReadFile(TableFile(bytes: Array(text.utf8)), options)
+        let covered = file.series.all.compactMap { file.covered($0.id, $0.survey) }
+        #expect(covered.map { "\($0)" } == ["\(first)T00:00:00Z...\(last)T23:59:59Z"])
+    }
+
+    @Test("Joules in a cell are never generation", arguments: ["Yield", "Yield (kWh)"])
+    func joules(name: String) {
+        let text = "Date,\(name)\n2026-01-01,3.6 GJ"
+        #expect((try? TestFiles.wattHours(text) { $0.unit = .kilowattHour }) == nil)
+    }
 }

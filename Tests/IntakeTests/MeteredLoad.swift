@@ -5,7 +5,7 @@ import Mutations
 struct MeteredLoad {
     enum Shape: CaseIterable {
         case starts, ends, newestFirst, bothClocks, numberedRows, numberedColumns, preamble
-        case flows, nem12, greenButton
+        case flows, nem12, greenButton, reversedColumns, titledNEM12
     }
 
     struct Interval: Equatable {
@@ -36,7 +36,9 @@ struct MeteredLoad {
         step = 900 << Int.random(in: 0...2, using: &random)
         unit = ["Wh", "kWh", "kW", "W", "MJ"][Int.random(in: 0...4, using: &random)]
         calendar.timeZone =
-            TimeZone(identifier: shape == .nem12 ? "Australia/Brisbane" : zone) ?? .gmt
+            TimeZone(
+                identifier: [.nem12, .titledNEM12].contains(shape) ? "Australia/Brisbane" : zone)
+            ?? .gmt
         let midnights = (0...3).compactMap {
             calendar.date(from: DateComponents(year: 2026, month: place.1, day: place.2 + $0))
         }.map { Int($0.timeIntervalSince1970) }
@@ -78,6 +80,14 @@ struct MeteredLoad {
                 + days.map {
                     "\(date($0[0].start)),\(unit)," + $0.map(value).joined(separator: ",")
                 }
+        case .reversedColumns:
+            ["Date,Unit" + (1...90_000 / step).reversed().map { ",H\($0)" }.joined()]
+                + days.map { day in
+                    let blanks = String(repeating: ",", count: 90_000 / step - day.count)
+                    let values = day.reversed().map(value).joined(separator: ",")
+                    return "\(date(day[0].start)),\(unit),\(blanks)\(values)"
+                }
+        case .titledNEM12: ["Your meter data", "Requested,2026-12-01"] + channel("E1")
         case .preamble:
             ["Compteur,Date de debut,Unite", "4711,13/01/2026,\(unit)", "Horodate,Valeur"]
                 + intervals.map { "\(time($0.end)),\(value($0))" }

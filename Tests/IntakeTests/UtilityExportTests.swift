@@ -4,6 +4,7 @@ import Localization
 import Mutations
 import Primitives
 import Testing
+import Wire
 
 @Suite("Consumption as utilities export it")
 struct UtilityExportTests {
@@ -122,6 +123,22 @@ struct UtilityExportTests {
         ),
         ("Site,month,Wh\nGas Street,2026-01,5", "Gas Street 2026-01-01:5"),
         ("date,Wh\n2026-01-01,5\nDownloaded on 3 May 2026", "Site 2026-01-01:5"),
+        ("=\"date\";=\"Wh\"\n=\"2026-01-02\";\"=\"\"5\"\"\"", "Site 2026-01-02:5"),
+        (
+            "Month,2024 Wh,2025 Wh,Change\nJan,5,3,-2\nFeb,2,,\nTotal,7,3,",
+            "Site 2024-01-01:5 2024-02-01:2 2025-01-01:3"
+        ),
+        ("Wh,2025,2024\nDec,5,3", "Site 2024-12-01:3 2025-12-01:5"),
+        ("Site,Unit,2024,2025\nA,Wh,5,3", "A 2024-01-01:5 2025-01-01:3"),
+        ("Kuukausi;Wh\nlokakuu 2025;5\nmarraskuu 2025;4", "Site 2025-10-01:5 2025-11-01:4"),
+        ("Aasta;Kuu;Wh\n2025;veebruar;5\n2025;märts;4", "Site 2025-02-01:5 2025-03-01:4"),
+        ("month,Usage\n2026-01,3.6 GJ\n2026-02,36 MJ", "Site 2026-01-01:1000000 2026-02-01:10000"),
+        ("month,Usage\n2026-01,3.6 MJ\n2026-02,5 Wh", "Site 2026-01-01:1000 2026-02-01:5"),
+        ("month,Usage (TJ)\n2026-01,0.0036", "Site 2026-01-01:1000000"),
+        (
+            "End date,End time,Start date,Start time,Wh\n2026-01-02,9:00,2026-01-02,8:00,5",
+            "Site 2026-01-02:5"
+        ),
     ]
 
     @Test("Bills give their periods and energy", arguments: bills)
@@ -133,6 +150,29 @@ struct UtilityExportTests {
         #expect(result(text).contains("lack their year"))
         #expect(result(text) { $0.year = 2025 } == "A 2025-01-01:3 2025-02-01:4")
         #expect(result("Wh,Dec,Jan\nA,3,4") { $0.year = 2025 }.contains("lack their year"))
+        #expect(result("Wh,2024,2025\nDec,3,4\nJan,5,6").contains("across New Year"))
+    }
+
+    @Test("A few hours that only rise are a question")
+    func shortCounter() throws {
+        let text = "Time,Wh" + (1...6).map { "\n2026-01-01 \($0):00,\($0 * $0)" }.joined()
+        #expect(result(text).contains("whether they are a counter"))
+        let rows = try read(text) { $0.kind = .aggregate }.sites[0].rows
+        #expect(rows.map(\.wattHours) == [3, 5, 7, 9, 11])
+    }
+
+    @Test(
+        "A feed that does not start at local midnight gets a warning", arguments: [0, 5],
+        ["", "America/New_York"])
+    func shiftedFeed(hour: Int, zone: String) throws {
+        let feed = """
+            <feed xmlns="http://naesb.org/espi"><entry><ReadingType><uom>72</uom></ReadingType>
+            </entry><entry><IntervalBlock><IntervalReading><duration>900</duration>
+            <start>\(1_767_225_600 + hour * 3_600)</start><value>5</value>
+            </IntervalReading></IntervalBlock></entry></feed>
+            """
+        let notes = try read(feed, zone: zone).notes
+        #expect(notes.contains { "\($0)".contains("may be shifted") } == (hour == 0))
     }
 
     @Test(

@@ -18,7 +18,7 @@ extension Remedy {
     fileprivate var terminalAdvice: String? {
         switch self {
         case .choose([]): nil
-        case .choose(let answers): "Use \(answers.map(\.option).joined(separator: " or "))."
+        case .choose(let answers): Self.advice(answers)
         case .replace: "To correct the recorded reading, send it with --replace."
         case .correct(let entry): "Attested readings are replaced with --corrects \(entry)."
         case .withdraw(let entries):
@@ -31,6 +31,14 @@ extension Remedy {
         case .update: "--update changes it."
         }
     }
+
+    private static func advice(_ answers: [ReadAnswer]) -> String {
+        let used: String = answers.filter { $0.value != "" }.map(\.option).joined(separator: " or ")
+        guard let dropped = answers.first(where: { $0.value == "" })?.choice.option else {
+            return "Use \(used)."
+        }
+        return used.isEmpty ? "Leave out \(dropped)." : "Use \(used), or leave out \(dropped)."
+    }
 }
 
 extension ReadChoice {
@@ -40,7 +48,6 @@ extension ReadChoice {
 extension ReadAnswer {
     fileprivate var option: String {
         switch (choice, value) {
-        case (_, ""): "no \(choice.option)"
         case (_, let value?): "\(choice.option) \(value.shellWord)"
         case (.column, nil): "--column NAME, once for each column to add up"
         case (.only, nil): "--only COLUMN=TEXT, once for each text"

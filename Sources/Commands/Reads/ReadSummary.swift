@@ -87,7 +87,7 @@ struct ReadSummary {
     }
 
     private var period: String? {
-        let times = reads.series.values.compactMap(\.covered)
+        let times = reads.series.all.compactMap { reads.covered($0.id, $0.survey) }
         guard let first = times.map(\.lowerBound).min(), let last = times.map(\.upperBound).max()
         else { return nil }
         return "\(first.description.prefix(10)) to \(last.description.prefix(10))"

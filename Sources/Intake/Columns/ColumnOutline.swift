@@ -67,7 +67,7 @@ package struct ColumnOutline: Codable, Equatable, Sendable {
     }
 
     private static func likelyRole(of column: Column) -> ColumnRole {
-        guard TableHead.isNumber(RowReader.withoutUnit(column.example).0) else { return .ignored }
+        guard TableHead.isNumber(EnergyCell(column.example).number) else { return .ignored }
         let name = ColumnName([column.name])
         return switch name.meaning(hasEnergyUnit: name.unit != nil) {
         case .consumption: .consumption

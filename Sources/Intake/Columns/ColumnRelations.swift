@@ -67,7 +67,7 @@ struct ColumnRelations {
         _ text: String, _ column: TableHead.Column, _ mark: DecimalMark
     ) -> Cell? {
         let unit: EnergyUnit = column.energyUnit ?? .kilowattHour
-        let number: String = String(RowReader.withoutUnit(text).0.trimmingPrefix("-"))
+        let number: String = String(EnergyCell(text).number.trimmingPrefix("-"))
         guard let value = try? unit.measurement(number, .known(mark)) else { return nil }
         let rounding: Int128 = (0..<max(0, value.lastDigit)).reduce(1) { power, _ in power * 10 }
         return Cell(energy: Int128(value.energy.rawValue), rounding: rounding)

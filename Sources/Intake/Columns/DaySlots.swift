@@ -35,7 +35,9 @@ struct DaySlots {
             else { continue }
             groups[pattern, default: []].append(heading)
         }
-        return groups.compactMap { pattern, headings in
+        return groups.compactMap { pattern, written in
+            let falls: Int = zip(written, written.dropFirst()).count { $0.position > $1.position }
+            let headings: [Heading] = falls * 2 > written.count ? written.reversed() : written
             let name: ColumnName = ColumnName([pattern.rest])
             let windows: [Range<Int>]? =
                 pattern.isNumbered ? numbered(headings, name) : timed(headings, name, options)

@@ -277,4 +277,9 @@ extension ReadColumns {
 extension TableHead.Column {
     /// The unit of energy in the header or in the cells.
     var energyUnit: EnergyUnit? { name.unit ?? unit }
+
+    /// The same for a column without watt-hours.
+    var convertedUnit: ConvertedUnit? {
+        name.statesUnit || unit != nil ? name.convertedUnit : conversion
+    }
 }

@@ -31,8 +31,9 @@ extension ReadColumns {
             start = Time(column: first, half: .start)
             end = Time(column: first, half: .end)
         } else if let ends, let begins = begins ?? others.first {
-            start = Time(column: begins, clock: clocks.count == 2 ? clocks[0] : nil)
-            end = Time(column: ends, clock: clocks.count == 2 ? clocks[1] : nil)
+            let ordered: [Int] = begins < ends ? clocks : clocks.reversed()
+            start = Time(column: begins, clock: clocks.count == 2 ? ordered[0] : nil)
+            end = Time(column: ends, clock: clocks.count == 2 ? ordered[1] : nil)
         } else if let both = columns.indices.first(where: {
             columns[$0].times == 0 && columns[$0].isPeriod(rows: head.rowCount)
         }) {

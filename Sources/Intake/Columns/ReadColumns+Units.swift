@@ -26,6 +26,7 @@ extension ReadColumns {
         }
         for energy in energies where energy.unit == nil && energy.device == nil && unit == nil {
             var stated: String? = head.columns[energy.column].name.otherUnit
+            if stated == nil { stated = head.columns[energy.column].conversion?.rawValue }
             if stated == nil, let place = head.unitColumn {
                 let texts: [String] = head.columns[place].texts.sorted()
                 // Rows of several quantities are judged one by one.

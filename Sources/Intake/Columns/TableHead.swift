@@ -11,6 +11,7 @@ struct TableHead {
         var blanks = 0
         /// A unit that stands beside the numbers: 12.5 kWh.
         var unit: EnergyUnit?
+        var conversion: ConvertedUnit?
         /// Different texts, some of them.
         var texts: Set<String> = []
         /// Cells that equal the one above.
@@ -117,7 +118,7 @@ struct TableHead {
         return fields.indices.contains {
             $0 != time
                 && (fields[$0].isNoValue
-                    ? !hasNumber : isNumber(RowReader.withoutUnit(fields[$0]).0))
+                    ? !hasNumber : isNumber(EnergyCell(fields[$0]).number))
         }
     }
 
@@ -194,9 +195,12 @@ extension TableHead.Column {
         }
         if text == previous { repeats += 1 }
         previous = text
-        let (number, unit) = RowReader.withoutUnit(text)
-        self.unit = self.unit ?? unit
-        if TableHead.isNumber(number) { numbers += 1 }
+        let cell: EnergyCell = EnergyCell(text)
+        if unit == nil { unit = cell.unit }
+        if TableHead.isNumber(cell.number) {
+            numbers += 1
+            if conversion == nil { conversion = cell.conversion }
+        }
         if texts.count < 20 { texts.insert(text) }
     }
 }

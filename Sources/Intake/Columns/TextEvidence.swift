@@ -44,7 +44,7 @@ struct TextEvidence {
         let cells = record.fields.map(\.trimmed).filter { !$0.isEmpty }
         let caption = ColumnName(cells)
         // "Target, 150" and "Diesel saved, 40" are further figures, and do not describe the rows.
-        let isFigure = cells.contains { TableHead.isNumber(RowReader.withoutUnit($0).0) }
+        let isFigure = cells.contains { TableHead.isNumber(EnergyCell($0).number) }
         let origin = isFigure ? nil : origin(in: caption)
         ask(about: caption.text, line: record.line, origin, Self.flow(in: caption), labels: nil)
     }

@@ -92,7 +92,7 @@ extension ConsumptionColumns {
     {
         let name: ColumnName = column.name
         let energy = ReadColumns.Energy(
-            column: place, unit: column.energyUnit, conversion: name.convertedUnit)
+            column: place, unit: column.energyUnit, conversion: column.convertedUnit)
         var meaning: ColumnMeaning = name.meaning(hasEnergyUnit: energy.hasUnit || isInWatts)
         let isPower: Bool = energy.conversion?.isPower == true || isInWatts
         if name.isOtherCarrier {

@@ -25,6 +25,10 @@ extension ConsumptionColumns {
         for index in read.energies.indices where read.energies[index].unit == nil {
             let energy: ReadColumns.Energy = read.energies[index]
             let own: ColumnName = slotName ?? head.columns[energy.column].name
+            if own.otherUnit == nil, let conversion = head.columns[energy.column].conversion {
+                read.energies[index].conversion = conversion
+                continue
+            }
             guard let stating = own.otherUnit == nil ? title : own else { continue }
             if let unit = stating.unreadUnit {
                 throw .question(.otherUnit(unit, column: read.names[energy.column]))

@@ -107,7 +107,7 @@ struct ConsumptionColumns {
     /// A first row with an invalid time looks like the last row of the header.
     private var misreadHeader: RowProblem? {
         guard let header, !header.isTotal, let place = read.start?.column,
-            header.fields.contains(where: { TableHead.isNumber(RowReader.withoutUnit($0).0) }),
+            header.fields.contains(where: { TableHead.isNumber(EnergyCell($0).number) }),
             !ColumnName([header.text(place)]).has(
                 ColumnName.date.union(ColumnName.start).union(CalendarColumns.months))
         else { return nil }

@@ -55,7 +55,11 @@ package struct ConsumptionFile: Sendable {
             if table.shapes.isEmpty {
                 let head: [TableRecord] = try table.head()
                 if let sections = ExportSections(head) { table.shapes.append(sections) }
-                if let calendar = CalendarColumns(head) { table.shapes.append(calendar) }
+                if let years = YearColumns(head) {
+                    table.shapes.append(years)
+                } else if let calendar = CalendarColumns(head) {
+                    table.shapes.append(calendar)
+                }
             }
             var columns = try ConsumptionColumns(table, options)
             do throws(IntakeError) {
@@ -80,6 +84,11 @@ package struct ConsumptionFile: Sendable {
         let zones = try read(file, columns, country: country)
         guard !sites.isEmpty else { throw .unknownLayout(found: []) }
         notes = file.notes(on: columns, zones: Set(zones.values))
+        if case .feed = table.content, zones.isEmpty,
+            let doubt = GreenButtonFeed.doubt(about: sites[0].rows[0], in: options.timeZone)
+        {
+            notes.append(doubt)
+        }
     }
 
     /// A site's name or a factor's source, on one line.

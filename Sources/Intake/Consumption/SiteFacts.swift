@@ -39,7 +39,7 @@ struct SiteFacts {
     private func checkRemark(_ record: TableRecord) throws(RowProblem) {
         let time = record.text(columns.read.start?.column)
         let hasEnergy = columns.read.energies.contains {
-            TableHead.isNumber(RowReader.withoutUnit(record.text($0.column)).0)
+            TableHead.isNumber(EnergyCell(record.text($0.column)).number)
         }
         guard hasEnergy, !record.isTotal, !(time + record.text(columns.read.device)).isEmpty
         else { return }
@@ -96,8 +96,9 @@ struct SiteFacts {
                 throw ValueProblem(
                     Phrase("covered energy needs a row for each site and period, and no counter"))
             }
-            let (number, own) = RowReader.withoutUnit(text)
-            return try (own ?? unit).energy(number, reader.decimal)
+            let cell: EnergyCell = EnergyCell(text)
+            let number: String = cell.conversion == nil ? cell.number : text
+            return try (cell.unit ?? unit).energy(number, reader.decimal)
         }
         if energy.rawValue > 0 { covered[record.line] = energy.rawValue }
     }

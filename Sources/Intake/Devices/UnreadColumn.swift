@@ -11,6 +11,17 @@ final class UnreadColumn: Sendable {
         "installer", "manufacturer", "backup", "replaces", "replaced", "baseline", "previous",
     ])
 
+    /// The words for the size of a whole device, and not of one panel or its battery.
+    private static let sizes: Set<String> = [
+        "capacity", "size", "power", "installed", "rated", "nominal", "peak", "system", "total",
+        "in", "ac", "dc", "pv", "leistung", "puissance", "potencia", "capacidad", "capacite",
+    ]
+    private static let wattsByUnit: [String: Double] = [
+        "w": 1, "wp": 1, "watt": 1, "watts": 1, "kw": 1e3, "kwp": 1e3, "mw": 1e6, "mwp": 1e6,
+    ]
+
+    /// The watts in the column's unit, if it is a second capacity.
+    private let unitWatts: Double?
     private let place: Int
     private let name: String
     private let isTechnology: Bool
@@ -37,6 +48,8 @@ final class UnreadColumn: Sendable {
         self.name = text
         isUnit = name.has(ColumnName.unit)
         affirmed = name
+        let unit: String = name.terms.filter { !Self.sizes.contains($0) }.joined()
+        unitWatts = Self.wattsByUnit[unit]
     }
 
     /// What a cell says about its device.
@@ -46,9 +59,17 @@ final class UnreadColumn: Sendable {
         case otherUnit
         case country(String)
         case notOperating
+        /// The watts with either decimal mark.
+        case capacity([Double])
     }
 
     private func statement(in cell: String) -> Statement? {
+        if let unitWatts {
+            let watts: [Double] = DecimalMark.allCases
+                .compactMap { (try? DecimalText(cell, .known($0)))?.rounded(places: 6) }
+                .map { Double($0) / 1e6 * unitWatts }.filter { $0 > 0 }
+            return watts.isEmpty ? nil : .capacity(watts)
+        }
         // Serial numbers, dates and amounts say nothing.
         guard (1...200).contains(cell.utf8.count),
             isTechnology || cell.utf8.count(where: DecimalText.isDigit) < 3
@@ -95,7 +116,11 @@ final class UnreadColumn: Sendable {
                 "The column “{column}” says “{text}”, but only solar electricity earns D-RECs.",
                 arguments)
         case .country(details.country): return nil
-        case .country, .notOperating:
+        // The panels may have up to twice the power of their inverter.
+        case .capacity(let watts)
+        where watts.contains { (0.5...2).contains(Double(details.capacityWatts) / $0) }:
+            return nil
+        case .country, .notOperating, .capacity:
             return Phrase(
                 "The column “{column}” says “{text}”, which contradicts the row.", arguments)
         case .otherUnit:

@@ -44,7 +44,7 @@ package struct FileSeries: Sendable {
     /// In the order of the devices' first rows.
     package var values: some Collection<SeriesSurvey> { (0..<count).lazy.map { self[$0] } }
 
-    var all: some Collection<(id: ExternalID, survey: SeriesSurvey)> {
+    package var all: some Collection<(id: ExternalID, survey: SeriesSurvey)> {
         devices.indices.lazy.map { (id: devices[$0], survey: self[$0]) }
     }
 

@@ -31,7 +31,7 @@ extension ReadFile {
             } else if options.kind == .aggregate {
                 votes[survey.shape.counterKind(step: step), default: 0] += survey.rows
             } else if columns.isConsumption, step.seconds < SeriesShape.longRow, !isReading,
-                !isLifetime
+                !isLifetime, !survey.shape.lacksAfternoon
             {
                 // A load that rises in steps and falls at once looks like a counter with dips.
                 votes[.energy, default: 0] += survey.rows
@@ -74,6 +74,7 @@ extension ReadFile {
     private func mayBeCounter(_ survey: SeriesSurvey, _ step: Step, isReading: Bool) -> Bool {
         guard !columns.isOwn else { return false }
         var shape = survey.shape
+        if step.seconds < SeriesShape.longRow, shape.lacksAfternoon { return true }
         if !shape.isSteady {
             guard step.seconds >= SeriesShape.longRow else { return false }
             if isReading, shape.mostlyRises { return true }

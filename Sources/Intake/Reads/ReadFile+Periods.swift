@@ -1,10 +1,25 @@
-import Primitives
+package import Primitives
 
 /// Settles whether the only time of a row starts or closes its period.
 extension ReadFile {
     /// Whether a part of the rows, such as the refused ones, would be read in another way.
     package var needsAllRows: Bool {
         isDerived || ![.energy, .counter].contains(kind) || hasVaryingPeriods
+    }
+
+    /// The first and the last moment that a device's rows cover, on the clock of the file.
+    package func covered(_ device: ExternalID, _ survey: SeriesSurvey) -> ClosedRange<Timestamp>? {
+        let isEnd: Bool = reader.options.timestampMeans == .end
+        guard let stated = survey.covered, stated == survey.period, !columns.hasWindows,
+            ![.counter, .counterOfDay].contains(kind(of: device)),
+            let edge = isEnd ? survey.edges.earliest : survey.edges.latest
+        else { return survey.covered }
+        let step: Step = step(of: device, at: edge, isEnd: isEnd)
+        let length: Int = abs(step.shift(edge.wallSeconds, isBack: isEnd) - edge.wallSeconds)
+        let first: Int = isEnd ? survey.first - length : survey.first
+        let last: Int = max(first, (isEnd ? survey.last : survey.last + length) - 1)
+        let ends: [Timestamp] = [first, last].map { min(Timestamp(UInt64(clamping: $0)), .maximum) }
+        return ends[0]...ends[1]
     }
 
     /// Whether no single number of seconds gives the periods.
@@ -112,8 +127,11 @@ struct TimeEdges: Sendable {
     private var firstOther: Int = .max
     private(set) var hasOffsets: Bool = false
     private(set) var earliestClock: Int = .max
-    private var first: Int = .max
-    private var last: Int = 0
+    private(set) var earliest: WrittenTime?
+    private(set) var latest: WrittenTime?
+
+    private var first: Int { earliest?.wallSeconds ?? .max }
+    private var last: Int { latest?.wallSeconds ?? 0 }
 
     /// The latest row may be of a month that is not over.
     var areMonthEnds: Bool { firstOther >= last }
@@ -121,8 +139,8 @@ struct TimeEdges: Sendable {
     var lastClock: Int { last % Step.day.seconds }
 
     mutating func add(_ time: WrittenTime) {
-        first = min(first, time.wallSeconds)
-        last = max(last, time.wallSeconds)
+        if time.wallSeconds < first { earliest = time }
+        if time.wallSeconds >= last { latest = time }
         let clock: Int = time.wallSeconds % Step.day.seconds
         earliestClock = min(earliestClock, clock)
         hasOffsets = hasOffsets || time.offset != nil

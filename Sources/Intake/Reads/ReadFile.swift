@@ -134,7 +134,7 @@ package struct ReadFile: Sendable {
         try forEachRecord { record in
             rows += 1
             for column in numbers {
-                let text = RowReader.withoutUnit(reader.text(column, record)).0
+                let text = EnergyCell(reader.text(column, record)).number
                 guard text.utf8.contains(where: { $0 == 0x2C || $0 == 0x2E }),
                     let form = NumberForm(Array(text.utf8.drop { $0 == 0x2D || $0 == 0x2B }))
                 else { continue }
@@ -195,7 +195,7 @@ package struct ReadFile: Sendable {
             guard reader.isChosen(record), !reader.isRemark(record) else { return true }
             rows += 1
             for energy in columns.energies {
-                let text = RowReader.withoutUnit(reader.text(energy.column, record)).0
+                let text = EnergyCell(reader.text(energy.column, record)).number
                     .withPlainDigits
                 let digits = text.drop { $0 == "-" }
                 let size = try? EnergyUnit.wattHour.energy(String(digits), reader.decimal)

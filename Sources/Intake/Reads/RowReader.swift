@@ -126,7 +126,9 @@ struct RowReader: Sendable {
     ) throws(RowProblem) -> Outcome {
         let written = text(column.column, record)
         guard !written.isNoValue else { return .blank }
-        var (text, own) = RowReader.withoutUnit(written)
+        let cell: EnergyCell = EnergyCell(written)
+        var text: String = cell.conversion == nil || columns.isConsumption ? cell.number : written
+        let own: EnergyUnit? = cell.conversion == nil ? cell.unit : .kilowattHour
         if isNegated {
             text = text.withPlainDigits.hasPrefix("-") ? String(text.dropFirst()) : "-" + text
         }
@@ -138,7 +140,9 @@ struct RowReader: Sendable {
             let measured = try unit.measurement(text, decimal)
             value.energy = measured.energy
             value.lastDigit = measured.lastDigit
-            if own == nil, let conversion = stating(column, in: record).conversion {
+            if let conversion = own == nil
+                ? stating(column, in: record).conversion : cell.conversion
+            {
                 guard let energy = conversion.convert(measured.energy) else {
                     throw ValueProblem(Phrase("“{text}” is beyond 2⁶⁴ Wh", ["text": text.cell]))
                 }
@@ -202,15 +206,6 @@ struct RowReader: Sendable {
         text.utf8.first == UInt8(ascii: "-") && TableHead.isNumber(text)
     }
 
-    static func withoutUnit(_ text: String) -> (String, EnergyUnit?) {
-        guard let last = text.utf8.last, last | 0x20 == UInt8(ascii: "h") else {
-            return (text, nil)
-        }
-        let letters = text.reversed().prefix { $0.isLetter }
-        guard let unit = EnergyUnit(String(letters.reversed())) else { return (text, nil) }
-        return (String(text.dropLast(letters.count)).trimmed, unit)
-    }
-
     func device(
         of record: TableRecord, _ column: ReadColumns.Energy? = nil
     ) throws(RowProblem) -> ExternalID {
@@ -272,7 +267,7 @@ struct RowReader: Sendable {
     /// A note such as "Downloaded on 3 May 2026" has digits, but neither a time nor a value.
     private func isFootnote(_ record: TableRecord) -> Bool {
         guard record.text(columns.start?.column).first?.isLetter == true else { return false }
-        return !record.fields.contains { TableHead.isNumber(RowReader.withoutUnit($0.trimmed).0) }
+        return !record.fields.contains { TableHead.isNumber(EnergyCell($0.trimmed).number) }
             && TableHead.timePlace(record) == nil
     }
 

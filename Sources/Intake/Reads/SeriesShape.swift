@@ -131,6 +131,13 @@ struct SeriesShape: Sendable {
             && (largest / 2 >= smallest || largestRise < smallest / 100)
     }
 
+    /// Whether short rows rise and never decline: a counter on a winter's day, or only a morning.
+    var lacksAfternoon: Bool {
+        guard rises >= 4 else { return isLikeCounter && largestRise < smallest / 100 }
+        let days: Int = (latest - earliest) / Step.day.seconds + 1
+        return falls * 8 <= rises && resets * 3 <= rises && resets <= 2 * days
+    }
+
     /// What the values must be; nil where they can be either.
     ///
     /// - Parameter step: the usual distance between rows.

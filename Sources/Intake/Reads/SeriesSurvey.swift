@@ -222,7 +222,7 @@ package struct SeriesSurvey: Sendable {
     }
 
     /// The same up to the last moment of the last window, where rows tell theirs.
-    package var covered: ClosedRange<Timestamp>? {
+    var covered: ClosedRange<Timestamp>? {
         period.map { $0.lowerBound...max($0.upperBound, Timestamp(UInt64(max(end, 1) - 1))) }
     }
 

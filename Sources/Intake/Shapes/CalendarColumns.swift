@@ -3,9 +3,13 @@ import Primitives
 /// Columns called year, month and day, whose cells are dates only because of those names.
 struct CalendarColumns: TableShape {
     static let years: Set = [
-        "year", "reportingyear", "calendaryear", "jahr", "annee", "ano", "anno", "jaar",
+        "year", "reportingyear", "calendaryear", "jahr", "annee", "ano", "anno", "jaar", "vuosi",
+        "aasta", "rok", "ar",
     ]
-    static let months: Set = ["month", "monat", "mois", "mes", "mese", "maand"]
+    static let months: Set = [
+        "month", "monat", "mois", "mes", "mese", "maand", "kuukausi", "kuu", "miesiac", "mesic",
+        "manad", "maned",
+    ]
     private static let days: Set = ["day", "tag", "jour", "dia", "giorno", "dag"]
 
     private let headerLine: Int

@@ -16,15 +16,21 @@ struct NEM12Records: TableShape {
 
     /// The market's clock has no summer time.
     private let offsetHours: Int
+    /// Rows above it are titles.
+    private let firstLine: Int
     private var channel: Channel?
     private var hasHeader: Bool = false
 
     /// Nil for any other table. Retailers often leave out the opening record `100`.
     init?(_ head: [TableRecord], zone: Zone) {
-        let records: [TableRecord] = head.prefix(3).filter { $0.text(0) != "100" }
+        guard let first = head.prefix(20).firstIndex(where: { Int($0.text(0)) != nil }) else {
+            return nil
+        }
+        firstLine = head[first].line
+        let records: [TableRecord] = head[first...].prefix(3).filter { $0.text(0) != "100" }
         let hasIntervals: Bool =
             records.prefix(2).map { $0.text(0) } == ["200", "300"] && records[1].fields.count > 24
-        guard hasIntervals || head[0].text(0) == "100" && head[0].text(1) == "NEM13" else {
+        guard hasIntervals || head[first].text(0) == "100" && head[first].text(1) == "NEM13" else {
             return nil
         }
         offsetHours = zone.name == "Australia/Perth" ? 8 : 10
@@ -35,6 +41,7 @@ struct NEM12Records: TableShape {
     }
 
     mutating func rewrite(_ record: TableRecord) throws(RowProblem) -> [TableRecord] {
+        guard record.line >= firstLine else { return [] }
         do throws(ValueProblem) {
             switch record.text(0) {
             case "200":

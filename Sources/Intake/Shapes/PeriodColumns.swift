@@ -110,7 +110,7 @@ struct PeriodColumns: TableShape {
             else { return false }
             let rows: ArraySlice<TableRecord> = sample[(index + 1)...]
             let filled: Int = rows.count { row in
-                places.contains { TableHead.isNumber(RowReader.withoutUnit(row.text($0)).0) }
+                places.contains { TableHead.isNumber(EnergyCell(row.text($0)).number) }
                     && !row.fields.prefix(16).contains { TableHead.isWrittenTime($0.trimmed) }
             }
             return filled > 0 && filled * 2 >= rows.count
@@ -132,7 +132,7 @@ struct PeriodColumns: TableShape {
             let name: ColumnName = ColumnName([header.text(place)])
             let cells: [String] = rows.map { $0.text(place) }.filter { !$0.isEmpty }
             let isNumeric: Bool =
-                cells.count { TableHead.isNumber(RowReader.withoutUnit($0).0) } * 2 > cells.count
+                cells.count { TableHead.isNumber(EnergyCell($0).number) } * 2 > cells.count
             let isMeasure: Bool = name.statesUnit || name.meaningOfLabel != nil
             if isNumeric, FactorColumn(name.text, at: place) == nil,
                 !name.has(descriptive) || isMeasure || name.isTotal

@@ -150,6 +150,16 @@ struct DelimitedScan {
     }
 
     private static func text(_ bytes: ArraySlice<UInt8>) -> String {
-        String(validating: bytes, as: UTF8.self) ?? TextEncoding.windows1252(bytes)
+        let plain: ArraySlice<UInt8> = withoutFormula(bytes)
+        return String(validating: plain, as: UTF8.self) ?? TextEncoding.windows1252(plain)
+    }
+
+    /// Exports write `="007"` to keep a spreadsheet from reformatting the cell.
+    private static func withoutFormula(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+        guard bytes.first == UInt8(ascii: "="), bytes.count >= 3, bytes.last == quote,
+            bytes.dropFirst().first == quote
+        else { return bytes }
+        let inner: ArraySlice<UInt8> = bytes.dropFirst(2).dropLast()
+        return inner.contains(quote) ? bytes : inner
     }
 }

@@ -69,6 +69,21 @@ final class GreenButtonFeed {
         return try feed.rows()
     }
 
+    /// The standard counts in UTC, but some utilities count on the local clock and do not say so.
+    /// Downloads have whole local days, so the first row's time is the only sign of that.
+    static func doubt(about first: ConsumptionFile.Row, in zone: Zone) -> Phrase? {
+        let start: Int = Int(first.start.rawValue)
+        let isNearMidnight: Bool = (start + zone.offset(at: start)) % Step.day.seconds < 3_600
+        // Without the site's zone it is Greenwich's midnight, which is suspect in America.
+        guard first.seconds <= 3_600, isNearMidnight == zone.isAssumed else { return nil }
+        return Phrase(
+            """
+            The file starts at {time}, so its hours may be shifted: some utilities write local \
+            time as UTC. Compare an hour with your utility’s website, and use its CSV if they \
+            differ.
+            """, ["time": zone.text(of: first.start)])
+    }
+
     private var damaged: IntakeError {
         .unsuitable(path: name, reason: Phrase("This file is damaged: save it again."))
     }

@@ -3,6 +3,7 @@
 package enum ConvertedUnit: String, CaseIterable, Sendable {
     case megajoule = "MJ"
     case gigajoule = "GJ"
+    case terajoule = "TJ"
     case thousandBtu = "kBtu"
     case millionBtu = "MMBtu"
     case watt = "W"
@@ -25,6 +26,7 @@ package enum ConvertedUnit: String, CaseIterable, Sendable {
         switch self {
         case .megajoule: number.scaled(by: 10, over: 36)
         case .gigajoule: number.scaled(by: 10_000, over: 36)
+        case .terajoule: number.scaled(by: 10_000_000, over: 36)
         // The international Btu is 1055.05585262 J.
         case .thousandBtu: number.scaled(by: 105_505_585_262, over: 360_000_000_000)
         case .millionBtu: number.scaled(by: 105_505_585_262, over: 360_000_000)
@@ -47,12 +49,12 @@ extension NanoWattHours {
 extension ColumnName {
     private static let unreadUnits: Set<String> = [
         "therm", "therms", "ccf", "mcf", "kcf", "m3", "ft3", "gal", "gallons", "litres", "liters",
-        "btu", "mbtu", "kj", "tj", "joule", "joules", "kcal", "gcal", "ah", "va", "kva", "var",
+        "btu", "mbtu", "kj", "joule", "joules", "kcal", "gcal", "ah", "va", "kva", "var",
         "kvar", "vah", "kvah", "varh", "kvarh", "eur", "usd", "gbp", "chf", "aud", "cad",
     ]
     private static let spelledUnits: [String: ConvertedUnit] = [
         "megajoule": .megajoule, "gigajoule": .gigajoule, "watt": .watt, "kilowatt": .kilowatt,
-        "megawatt": .megawatt,
+        "megawatt": .megawatt, "terajoule": .terajoule,
     ]
 
     var statesUnit: Bool { unit != nil || convertedUnit != nil }

@@ -139,7 +139,7 @@ struct LooseTime {
         if let word = words.first {
             guard words.count == 1, word.text.allSatisfy(\.isLetter) else { return nil }
             let english = months.firstIndex(of: String(word.text.lowercased().prefix(3)))
-            guard let month = english.map({ $0 + 1 }) ?? MonthName.number(of: word.text) else {
+            guard let month = MonthName.number(of: word.text) ?? english.map({ $0 + 1 }) else {
                 return nil
             }
             return named(month, numbers).map { ($0, nil) }

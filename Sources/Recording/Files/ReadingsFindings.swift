@@ -137,7 +137,7 @@ extension ReadingsFindings {
             all.append(
                 Device(
                     name: id.text, owner: owner, rows: survey.rows, wattHours: preview.wattHours,
-                    period: survey.covered,
+                    period: forecast.file.covered(id, survey),
                     doubt: checked == nil ? nil : doubt ?? (isDerived ? nil : gap)))
         }
         let doubted = all.filter { $0.doubt != nil }
