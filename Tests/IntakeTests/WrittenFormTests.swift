@@ -3,6 +3,7 @@ import Intake
 import Mutations
 import Primitives
 import Testing
+import Wire
 
 @Suite("A table in any written form")
 struct WrittenFormTests {
@@ -30,6 +31,7 @@ struct WrittenFormTests {
                 var options = ReadOptions()
                 options.dateOrder = form.dates
                 options.decimalMark = form.mark
+                options.kind = .history
                 found = try reads(path, options)
             }
             let wrong = found?.subtracting(expected).min() ?? ""

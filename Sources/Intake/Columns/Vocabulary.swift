@@ -17,7 +17,8 @@ struct Vocabulary {
     }
 
     func matches(_ term: String) -> Bool {
-        words.contains(term) || stems.contains { term.contains($0) }
+        // A German "Vertrag" is a contract, although it contains the word for yield.
+        words.contains(term) || stems.contains { term.contains($0) && ($0 != "ertrag" || !term.contains("vertrag") || term.hasPrefix("pv")) }
     }
 
     func matches(_ name: ColumnName) -> Bool { name.terms.contains(where: matches) }
@@ -138,7 +139,7 @@ struct Vocabulary {
         words: "received returned surplus excess sold feed feedin oddana oddanie tuotanto vyroba",
         stems: """
             export inject inyec injet einspeis eingespeist immiss immess teruglever teruggeleverd
-            uberschuss exceden vertid produksjon
+            uberschuss exceden vertid produksjon invoeding
             """, including: generation)
     /// Power that is agreed or installed, not drawn.
     static let rating = Vocabulary(stems: "contrat contract souscri capacit install maxim")

@@ -33,7 +33,7 @@ extension ColumnName {
         "peak", "offpeak", "night", "day", "ht", "nt", "hp", "hc", "tariff", "rate", "phase",
         "renewable", "green", "billed", "min", "max", "shoulder", "f1", "f2", "f3", "t1", "t2",
         "p1", "p2", "p3", "l1", "l2", "l3", "eas", "dal", "piek", "nacht", "tarif", "tarief",
-        "punta", "llano", "valle", "pleines", "creuses", "hochtarif", "niedertarif", "tier",
+        "punta", "llano", "valle", "pleines", "creuses", "hochtarif", "niedertarif", "tier", "päev", "öö", "päivä", "yö",
     ]
 
     var isTotal: Bool { has(RowReader.totals) || has(["subtotal"]) || terms == ["eas", "t"] }

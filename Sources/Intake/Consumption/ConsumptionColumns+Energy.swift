@@ -93,7 +93,9 @@ extension ConsumptionColumns {
         let name: ColumnName = column.name
         let energy = ReadColumns.Energy(
             column: place, unit: column.energyUnit, conversion: column.convertedUnit)
-        var meaning: ColumnMeaning = name.meaning(hasEnergyUnit: energy.hasUnit || isInWatts)
+        // A meter's "A+" is active energy, not amperes.
+        let isActive: Bool = name.folded.hasSuffix("a+") && !Vocabulary.noEnergy.matches(name) && !Vocabulary.power.matches(name)
+        var meaning: ColumnMeaning = name.meaning(hasEnergyUnit: energy.hasUnit || isInWatts || isActive)
         let isPower: Bool = energy.conversion?.isPower == true || isInWatts
         if name.isOtherCarrier {
             meaning = Vocabulary.heat.matches(name) ? .heat : .otherSource
@@ -169,7 +171,7 @@ extension ConsumptionColumns {
             !$0.energy.hasUnit && head.rowCount > 3
                 && head.columns[$0.energy.column].texts.count == 1
         }
-        if !hasCodes, let sites = sites(parts) {
+        if !hasCodes, !Self.hasSum(among: parts, head), let sites = sites(parts) {
             read.energies = sites
             isNamed = named.count >= sites.count
         } else if totals.count == 1, areTariffs {
@@ -190,6 +192,23 @@ extension ConsumptionColumns {
                     same[$0.name.text]?.count == 1
                         ? $0.use : ColumnUse(name: "\($0.energy.column + 1)", meaning: $0.meaning)
                 })
+        }
+    }
+
+    /// Whether a column is the sum of the others, under a name in any language.
+    private static func hasSum(among parts: [Candidate], _ head: TableHead) -> Bool {
+        guard parts.count > 2, head.rowCount > 1 else { return false }
+        return DecimalMark.allCases.contains { mark in
+            let rows: [[Double]] = head.rows.map { row in
+                parts.map {
+                    let text: String = EnergyCell(row.text($0.energy.column)).number
+                    return Double((try? DecimalText(text, .known(mark)))?.rounded(places: 3) ?? 0)
+                }
+            }
+            let halves: [Double] = rows.map { $0.reduce(0, +) / 2 }
+            return halves.contains { $0 > 0 } && parts.indices.contains { index in
+                zip(rows, halves).allSatisfy { row, half in abs(row[index] - half) <= half / 200 }
+            }
         }
     }
 

@@ -28,6 +28,17 @@ struct SiteRows {
                 isCounter: read.kind == .aggregate))
     }
 
+    /// Some exports end with a row that has the period and the sum of all others, and no label.
+    private var withoutTotal: ArraySlice<Entry> {
+        let others: ArraySlice<Entry> = entries.dropLast()
+        guard others.count > 1, let last = entries.last, let start = last.start,
+            others.allSatisfy({ start <= ($0.start ?? $0.end) && $0.end <= last.end })
+        else { return entries[...] }
+        let sum: UInt128 = others.reduce(0) { $0 + $1.energy.rawValue }
+        let difference: UInt128 = max(sum, last.energy.rawValue) - min(sum, last.energy.rawValue)
+        return difference <= sum / 10_000 ? others : entries[...]
+    }
+
     /// The rows in order of time and in whole watt-hours.
     ///
     /// - Parameter covered: the 10⁻⁹ Wh of a line that other instruments cover.
@@ -35,7 +46,7 @@ struct SiteRows {
         var rows: [ConsumptionFile.Row] = []
         var (carry, pending) = (FractionCarry.zero, UInt128(0))
         var previous: Entry?
-        for entry in entries.sorted(by: { ($0.end, $0.line) < ($1.end, $1.line) }) {
+        for entry in withoutTotal.sorted(by: { ($0.end, $0.line) < ($1.end, $1.line) }) {
             defer { previous = entry }
             func problem(_ text: Phrase) -> RowProblem { .init(line: entry.line, message: text) }
             var energy = entry.energy

@@ -276,7 +276,7 @@ struct RowReader: Sendable {
 
     static let totals: Set = [
         "total", "totals", "sum", "summe", "gesamt", "grand total", "totale", "somme", "suma",
-        "totalt", "totaal", "summa", "yhteensä", "razem",
+        "totalt", "totaal", "summa", "yhteensä", "razem", "kokku",
     ]
 
     /// Full-width digits and letters, which keyboards of East Asia type, are read as the usual
