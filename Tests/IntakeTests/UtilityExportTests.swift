@@ -128,10 +128,20 @@ struct UtilityExportTests {
             "Month,2024 Wh,2025 Wh,Change\nJan,5,3,-2\nFeb,2,,\nTotal,7,3,",
             "Site 2024-01-01:5 2024-02-01:2 2025-01-01:3"
         ),
-        ("Use in 2024\n,Wh\nNov,3\nDec,5\nTotal,8\nUse in 2025\n,Wh\nJan,4", "Site 2024-11-01:3 2024-12-01:5 2025-01-01:4"),
+        (
+            "Use in 2024\n,Wh\nNov,3\nDec,5\nTotal,8\nUse in 2025\n,Wh\nJan,4",
+            "Site 2024-11-01:3 2024-12-01:5 2025-01-01:4"
+        ),
         ("Vertragskonto 7\nDatum;Wh\n2026-01-02;5", "Site 2026-01-02:5"),
         ("Date,Blok,Energija A+,Unit\n2026-01-02,3,5,Wh", "Site 2026-01-02:5"),
-        ("start,end,Wh\n2026-01-01,2026-02-01,5\n2026-02-01,2026-03-01,4\n2026-01-01,2026-03-01,9", "Site 2026-01-01:5 2026-02-01:4"),
+        (
+            "start,end,Wh\n2026-01-01,2026-02-01,5\n2026-02-01,2026-03-01,4\n2026-01-01,2026-03-01,9",
+            "Site 2026-01-01:5 2026-02-01:4"
+        ),
+        (
+            "Date,Reading,Usage Wh\n2026-01-01,70,\n2026-01-02,75,5\n2026-01-03,79,4",
+            "Site 2026-01-01:5 2026-01-02:4"
+        ),
         ("Wh,2025,2024\nDec,5,3", "Site 2024-12-01:3 2025-12-01:5"),
         ("Site,Unit,2024,2025\nA,Wh,5,3", "A 2024-01-01:5 2025-01-01:3"),
         ("Kuukausi;Wh\nlokakuu 2025;5\nmarraskuu 2025;4", "Site 2025-10-01:5 2025-11-01:4"),
@@ -157,10 +167,26 @@ struct UtilityExportTests {
         #expect(result("Wh,2024,2025\nDec,3,4\nJan,5,6").contains("across New Year"))
     }
 
-    @Test("A column that is the sum of the others does not become a site")
+    @Test("Neither a sum of other columns nor a numbered register becomes a site")
     func unnamedSum() {
         let text = "month,Lamu Wh,Voi Wh,Jumla Wh\n2026-01,5,2,7\n2026-02,4,1,5"
         #expect(result(text).contains("not clear which column"))
+        #expect(result("month,usage1 Wh,usage2 Wh\n2026-01,5,2").contains("not clear which column"))
+    }
+
+    @Test("Quarter hours that only end at midnight may be named by either end")
+    func lateStart() {
+        let text = "Time,Wh\n2026-01-01 23:30,5\n2026-01-01 23:45,4\n2026-01-02 00:00,6"
+        #expect(result(text).contains("ends its period"))
+        #expect(result(text) { $0.timestampMeans = .end }.hasSuffix("2026-01-01:6"))
+    }
+
+    @Test("Power that resumes with another step after a hole has that step from its first row")
+    func changedStep() throws {
+        let halves = (1...8).map { "\n2026-01-01 \($0 / 2):\($0 % 2 * 3)0,2" }.joined()
+        let hours = (10...17).map { "\n2026-01-01 \($0):00,2" }.joined()
+        let rows = try read("End,Load (W)" + halves + hours).sites[0].rows
+        #expect(rows.map(\.wattHours) == [1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2, 2])
     }
 
     @Test("A few hours that only rise are a question")

@@ -18,7 +18,11 @@ struct Vocabulary {
 
     func matches(_ term: String) -> Bool {
         // A German "Vertrag" is a contract, although it contains the word for yield.
-        words.contains(term) || stems.contains { term.contains($0) && ($0 != "ertrag" || !term.contains("vertrag") || term.hasPrefix("pv")) }
+        words.contains(term)
+            || stems.contains {
+                term.contains($0)
+                    && ($0 != "ertrag" || !term.contains("vertrag") || term.hasPrefix("pv"))
+            }
     }
 
     func matches(_ name: ColumnName) -> Bool { name.terms.contains(where: matches) }

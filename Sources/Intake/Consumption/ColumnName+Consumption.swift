@@ -33,7 +33,8 @@ extension ColumnName {
         "peak", "offpeak", "night", "day", "ht", "nt", "hp", "hc", "tariff", "rate", "phase",
         "renewable", "green", "billed", "min", "max", "shoulder", "f1", "f2", "f3", "t1", "t2",
         "p1", "p2", "p3", "l1", "l2", "l3", "eas", "dal", "piek", "nacht", "tarif", "tarief",
-        "punta", "llano", "valle", "pleines", "creuses", "hochtarif", "niedertarif", "tier", "päev", "öö", "päivä", "yö",
+        "punta", "llano", "valle", "pleines", "creuses", "hochtarif", "niedertarif", "tier", "päev",
+        "öö", "päivä", "yö",
     ]
 
     var isTotal: Bool { has(RowReader.totals) || has(["subtotal"]) || terms == ["eas", "t"] }
@@ -103,6 +104,9 @@ extension ColumnName {
 
     /// The header without its unit, if it can be the name of a site.
     var siteName: String? {
+        // "usage1" to "usage4" are a meter's registers, of which some count exports.
+        let words: [String] = terms.filter { !$0.isEmpty && EnergyUnit($0) == nil }
+        guard !isConsumption || words.count > 1 else { return nil }
         guard !isTariff, !isTotal, !folded.contains(/[0-9](?::[0-9]| ?[ap]m\b)/),
             hasUnknownWords && !isConsumption || has(Self.site.union(Self.device))
                 || !numbered.isEmpty && !hasGridRegister

@@ -45,6 +45,26 @@ extension ConsumptionColumns {
         }
         let used = Set(read.energies.map(\.column))
         unused = all.filter { !used.contains($0.energy.column) }.map(\.name.text)
+        if options.timestampMeans == nil, startsWithCounter(head, among: all) {
+            read.isStampedAtEnd = true
+        }
+    }
+
+    /// Whether the oldest row has only a counter, so that each later one has the energy until then.
+    private func startsWithCounter(_ head: TableHead, among all: [Candidate]) -> Bool {
+        guard !read.hasWindows, !read.isNamedStart, head.rowCount > 1,
+            read.energies.allSatisfy({ head.rows[0].text($0.column).isEmpty })
+        else { return false }
+        func number(_ row: Int, _ energy: ReadColumns.Energy) -> UInt128? {
+            (try? DecimalText(head.rows[row].text(energy.column), .plain))?.rounded(places: 3)
+        }
+        return all.contains { counter in
+            guard let first = number(0, counter.energy), let second = number(1, counter.energy),
+                first < second
+            else { return false }
+            return counter.name.isCounter
+                && read.energies.contains { number(1, $0) == second - first }
+        }
     }
 
     private func slots(
@@ -94,8 +114,11 @@ extension ConsumptionColumns {
         let energy = ReadColumns.Energy(
             column: place, unit: column.energyUnit, conversion: column.convertedUnit)
         // A meter's "A+" is active energy, not amperes.
-        let isActive: Bool = name.folded.hasSuffix("a+") && !Vocabulary.noEnergy.matches(name) && !Vocabulary.power.matches(name)
-        var meaning: ColumnMeaning = name.meaning(hasEnergyUnit: energy.hasUnit || isInWatts || isActive)
+        let isActive: Bool =
+            name.folded.hasSuffix("a+") && !Vocabulary.noEnergy.matches(name)
+            && !Vocabulary.power.matches(name)
+        var meaning: ColumnMeaning = name.meaning(
+            hasEnergyUnit: energy.hasUnit || isInWatts || isActive)
         let isPower: Bool = energy.conversion?.isPower == true || isInWatts
         if name.isOtherCarrier {
             meaning = Vocabulary.heat.matches(name) ? .heat : .otherSource
@@ -206,9 +229,11 @@ extension ConsumptionColumns {
                 }
             }
             let halves: [Double] = rows.map { $0.reduce(0, +) / 2 }
-            return halves.contains { $0 > 0 } && parts.indices.contains { index in
-                zip(rows, halves).allSatisfy { row, half in abs(row[index] - half) <= half / 200 }
-            }
+            return halves.contains { $0 > 0 }
+                && parts.indices.contains { index in
+                    zip(rows, halves).allSatisfy { row, half in abs(row[index] - half) <= half / 200
+                    }
+                }
         }
     }
 

@@ -78,6 +78,11 @@ extension ReadFile {
     /// Bills are dated after their period, and so is a day's energy that is noted in the evening.
     private func mayClosePeriods(_ survey: SeriesSurvey) -> Bool {
         if survey.spacing.isLikeBills { return !survey.edges.areMonthStarts || timeName.isBillDate }
+        // A load profile that stops at midnight may have lost only its first rows.
+        if columns.isConsumption, let step = survey.spacing.common, step.seconds < 3_600 {
+            return survey.edges.lastClock == 0 && survey.edges.firstClock > 0
+                && !survey.edges.hasOffsets
+        }
         return survey.spacing.common == .day && !survey.edges.hasOffsets && columns.utcTimes.isEmpty
             && survey.edges.earliestClock >= 16 * 3_600
     }

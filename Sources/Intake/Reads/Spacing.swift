@@ -157,6 +157,14 @@ struct Spacing: Sendable {
             changes.append((run.from, run.step))
         }
         var lengths = Lengths(common: common, changes: changes.count > 1 ? changes : [])
+        // The first row after a hole is as long as the rows that follow it.
+        let starts: [Int: Step] = Dictionary(lengths.changes.map { ($0.from, $0.step) }) { $1 }
+        for hole in runs where hole.count == 1 && !steps.contains(hole.step) {
+            let end: Int = hole.step.shift(hole.from)
+            if let step = starts[end], step.seconds < hole.step.seconds {
+                lengths.before[end] = step
+            }
+        }
         let bill: Step? = runs.count > 1 && isLikeBills ? median : nil
         // A window ends at a neighbour that comes a little early, and a bill at the next bill.
         for run in runs where !steps.contains(run.step) && run.step != common {

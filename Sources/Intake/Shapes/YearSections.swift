@@ -33,7 +33,9 @@ struct YearSections: TableShape {
         return [TableRecord(line: record.line, fields: [date] + record.fields.dropFirst())]
     }
 
-    private static func month(of record: TableRecord) -> Int? { MonthName.number(of: record.text(0)) }
+    private static func month(of record: TableRecord) -> Int? {
+        MonthName.number(of: record.text(0))
+    }
 
     private static func year(of title: TableRecord) -> Int? {
         let numbers: [Substring] = title.text(0).split { !$0.isNumber }
