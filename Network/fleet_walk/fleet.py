@@ -55,6 +55,9 @@ class Fleet:
     def running(self, kept: pathlib.Path) -> Iterator[None]:
         if kept.exists():
             shutil.copytree(kept, self.folder)
+            text = self.config.read_text()
+            origin = os.path.dirname(json.loads(text)["node"]["data"])
+            self.config.write_text(text.replace(origin, str(self.folder)))
         else:
             self.run("network", "new", str(self.folder))
             with self.serving():

@@ -56,7 +56,8 @@ class Walk:
         steps = (
             self.devices, self.readings, self.held_readings, self.projects, self.papers, self.spot_sales,
             self.forward_sales, self.reservations, self.certificates, self.reports, self.inspection, self.recall,
-            self.attestations, self.platform, self.inboxes, self.clients, self.links, self.sites, self.screen,
+            self.attestations, self.platform, self.inboxes, self.clients, self.links, self.sites, self.closing,
+            self.screen,
         )
         for step in steps:
             began = time.monotonic()
@@ -81,8 +82,6 @@ class Walk:
         header, row = device_table(range(count, count + 1)).splitlines()
         self.owner.post("/my/devices", **dict(zip(header.split(","), row.split(","))))
         self.owner.post(f"/my/devices/D{count + 1}", do="meter", meter="SN-123456")
-        self.owner.post("/my/devices/close", device=f"D{count + 1}", end=PERIOD["to"], sure="yes")
-        self.owner.post(f"/my/devices/D{count + 1}", do="erase", sure="yes")
         program = self.programs["developer"]
         program.send("POST", "/v1/acting/A2/devices", device_table(range(count + 1, count + 2)), "text/csv")
         program.get("/v1/acting/A2/devices/home-77")
@@ -106,9 +105,9 @@ class Walk:
 
     def held_readings(self) -> None:
         for month in (9, 10):
-            period = (datetime.date(YEAR - 1, month, 1), datetime.date(YEAR - 1, month, 15))
-            table = reading_table(range(self.size // 2), *period, daily_wh=800)
-            self.programs["developer"].send("POST", "/v1/acting/A2/reads", table, "text/csv")
+            period = (datetime.date(YEAR - 1, month, 1), datetime.date(YEAR - 1, month, 8))
+            table = reading_table(range(self.size // 2), *period, daily_wh=900)
+            self.programs["developer"].send("POST", "/v1/acting/A2/reads", table, "text/csv").find('"refused":0')
         review = self.auditor.get("/my/reviews").find(r"/my/reviews/\d+")
         self.auditor.get(review)
         self.auditor.post(review, choice="release", sure="yes")
@@ -247,7 +246,7 @@ class Walk:
             page = user.send("POST", "/my/upload", *multipart({"kind": "comparison"}, {"file": table}))
             user.post(page.path, entries=page.find(r'name="entries" value="(\w+)"')).find("You have attested")
         self.owner.post("/my/attestations")
-        self.auditor.post(entry.path, reason="other").find("You revoked")
+        self.auditor.post(entry.path, reason="clerical").find("You revoked")
 
     def clients(self) -> None:
         """The initiative is the owner's sponsor, and here also its delegate."""
@@ -328,6 +327,10 @@ class Walk:
         for url in ("/my", "/my/sources", f"{source}/findings"):
             self.owner.get(url)
         self.owner.post(source, do="delete", sure="yes")
+
+    def closing(self) -> None:
+        self.owner.post("/my/devices/close", device=f"D{self.fleet.devices}", sure="yes")
+        self.owner.post(f"/my/devices/D{self.fleet.devices}", do="erase", sure="yes")
 
     def screen(self) -> None:
         """The last step, since the screen then works in the background."""
