@@ -38,7 +38,7 @@ extension Decoder {
     /// bytes, so it must be a file.
     static let reads = Decoder(name: "reads") { bytes in
         let path = "/dev/shm/drec-fuzz-\(getpid())"
-        FileManager.default.createFile(atPath: path, contents: Data(bytes))
+        _ = FileManager.default.createFile(atPath: path, contents: Data(bytes))
         defer { unlink(path) }
         guard let table = try? TableFile(path: path),
             let file = try? ReadFile(table, bytes.count.isMultiple(of: 2) ? options : plain),
