@@ -96,7 +96,7 @@ import Testing
 
     @Test func `the manual's table has every share with its limits`() throws {
         let page = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../Sources/drec/Manual/Limits.md")
+            .appending(path: "../../Sources/drec/Manual/Reference/Limits.md")
         let rows = try String(contentsOf: page, encoding: .utf8).split(separator: "\n")
             .filter { $0.hasPrefix("| `") }.map {
                 $0.split(separator: "|").map { $0.filter { $0 != " " } }

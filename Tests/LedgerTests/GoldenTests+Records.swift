@@ -180,7 +180,7 @@ struct GoldenRecordTests {
         let project = #filePath.split(separator: "/", omittingEmptySubsequences: false).dropLast(3)
         let page = try String(
             contentsOfFile: project.joined(separator: "/")
-                + "/Sources/drec/Manual/Refusals.md", encoding: .utf8)
+                + "/Sources/drec/Manual/Reference/Refusals.md", encoding: .utf8)
         let rows = page.split(separator: "\n").filter {
             $0.hasPrefix("| ") && $0.dropFirst(2).first?.isNumber == true
         }

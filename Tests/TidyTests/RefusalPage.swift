@@ -1,6 +1,6 @@
 /// The table of refusals in the ledger's documentation.
 enum RefusalPage {
-    static let path = "Sources/drec/Manual/Refusals.md"
+    static let path = "Sources/drec/Manual/Reference/Refusals.md"
 
     /// The row that a code must have.
     struct Row: Hashable {

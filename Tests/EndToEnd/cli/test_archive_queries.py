@@ -178,7 +178,7 @@ class TestEveryKind:
             assert read == chain.query(f"FROM raw_{table}"), table
 
     def test_the_examples_of_the_manual_work(self, chain):
-        page = pathlib.Path(ROOT, "Sources/drec/Manual/Archive-queries.md").read_text()
+        page = pathlib.Path(ROOT, "Sources/drec/Manual/Reference/Archive-queries.md").read_text()
         program, held, redeemed, hourly = re.findall(r"```\w+\n(.*?)```", page, re.DOTALL)
         assert "audit_lots" in processes.run([sys.executable, "-c", program], cwd=chain.folder, check=True).stdout
         assert chain.summed(held) == {

@@ -79,7 +79,7 @@ def test_every_built_in_connector_is_tested():
 
 
 def test_the_description_in_the_manual_works(folder):
-    page = pathlib.Path(ROOT, "Sources/drec/Manual/Connectors.md").read_text()
+    page = pathlib.Path(ROOT, "Sources/drec/Manual/Reference/Connectors.md").read_text()
     example = json.loads(re.search(r'\{"name": "acme".*?\n\n', page, re.S)[0])
     Account("growatt", folder, extends=None, **example).works()
 

@@ -137,7 +137,7 @@ class RestoringTests(unittest.TestCase):
         lost = self.members[2:]
         for member in lost:
             member.lose()
-        make, run = commands("Restore", "One or more of several authorities.")
+        make, run = commands("Restore", "From the keys alone.")
         for member in lost:
             member.do(make)
             member.begin(run)
@@ -155,7 +155,7 @@ class RestoringTests(unittest.TestCase):
         self.found(4)
         for member in self.members[2:]:
             member.lose()
-        make, run = commands("Restore", "One or more of several authorities.")
+        make, run = commands("Restore", "From the keys alone.")
         back = self.members[2]
         back.do(make)
         back.begin(run)
@@ -173,7 +173,7 @@ class RestoringTests(unittest.TestCase):
         lost = self.members[1:]
         for member in lost:
             member.lose()
-        make, run = commands("Restore", "One or more of several authorities.")
+        make, run = commands("Restore", "From the keys alone.")
         last, = commands("Restore", "Too many at once.")
         for member in lost:
             member.do(make)

@@ -13,7 +13,7 @@ DEVICES = 10
 
 def scaled_share(name):
     """ShareTests.swift compares the manual's table with the program."""
-    manual = pathlib.Path(ROOT, "Sources/drec/Manual/Limits.md").read_text()
+    manual = pathlib.Path(ROOT, "Sources/drec/Manual/Reference/Limits.md").read_text()
     return int(re.search(rf"^\| `{name}` \|[^|]+\| (\d+) ", manual, re.MULTILINE)[1]) * DEVICES // 100_000
 
 
