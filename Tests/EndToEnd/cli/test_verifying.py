@@ -5,7 +5,7 @@ import os
 import shutil
 import unittest
 
-from harness import processes
+from harness import manual, processes
 from harness.proof_network import ProofNetwork
 from harness.settings import DREC, ROOT
 
@@ -16,8 +16,8 @@ PAGE = os.path.join(ROOT, "Sources", "drec", "Manual", "Verifying.md")
 class Verifying(ProofNetwork):
     def test_the_pages_commands_check_a_proof(self):
         with open(PAGE, encoding="utf-8") as file:
-            told = file.read().partition("## To check one")[2].partition("\n## ")[0]
-        lines = [line[4:] for line in told.splitlines() if line.startswith("    ")]
+            told = file.read().partition("## With the command")[2].partition("\n## ")[0]
+        lines = [example.command for example in manual.examples(told)]
         self.assertEqual(len(lines), 4)
         other = told.partition("`python3 Tests/ReferenceVerifier/verify_proofs.py")[2].partition("`")[0]
         lines.append(f"python3 -B '{ROOT}/Tests/ReferenceVerifier/verify_proofs.py'{other}")

@@ -1,4 +1,4 @@
-"""The manual: links lead somewhere, the README leads to every page, and verbs are those of the program."""
+"""The manual: links lead somewhere, the contents list every page, and the examples are true."""
 
 import glob
 import json
@@ -8,12 +8,9 @@ import unittest
 
 import pytest
 
-from harness import processes
+from harness import manual, processes
+from harness.manual import MANUAL
 from harness.settings import DREC, ROOT
-
-MANUAL = os.path.join(ROOT, "Sources", "drec", "Manual")
-
-pytestmark = pytest.mark.smoke
 
 
 def read(path):
@@ -31,6 +28,23 @@ def links(text):
     return re.findall(r"\]\(([^)\s]+)\)", text)
 
 
+def test_the_examples_print_what_the_pages_show(folder):
+    network = manual.PracticeNetwork(folder)
+    results = [result for page in manual.contents() for result in network.follow(read(page))]
+    assert len(results) > 50
+    differences = [f"$ {example.command}\nshown:\n{example.shown}printed:\n{output}"
+                   for example, output in results if not example.matches(output)]
+    assert not differences, "\n".join(differences)
+
+
+@pytest.mark.parametrize("shown, is_match", [
+    ("5 kWh (ab)\ndone\n", True), ("5 kWh (…)\ndone\n", True), ("…\ndone\n", True),
+    ("6 kWh (…)\n…\n", False), ("5 kWh…\n", False), ("done\n", False), ("", False)])
+def test_only_an_ellipsis_leaves_output_out(shown, is_match):
+    assert manual.Example("drec", shown).matches("5 kWh (ab)\ndone\n") == is_match
+
+
+@pytest.mark.smoke
 class ManualTests(unittest.TestCase):
     def setUp(self):
         self.pages = [os.path.join(ROOT, "README.md")] + sorted(
@@ -51,16 +65,22 @@ class ManualTests(unittest.TestCase):
                 count += 1
         self.assertGreater(count, 20)
 
-    def test_the_readme_leads_to_every_page_of_the_manual(self):
-        told = {os.path.basename(link) for link in links(read(self.pages[0]))}
-        self.assertLessEqual(set(os.listdir(MANUAL)) - {"Pictures"}, told)
+    def test_the_contents_list_every_page_once(self):
+        self.assertCountEqual([MANUAL / "README.md", *manual.contents()], MANUAL.rglob("*.md"))
+
+    def test_every_page_has_one_title_which_the_contents_repeat(self):
+        contents = read(MANUAL / "README.md")
+        for page in manual.contents():
+            with self.subTest(page=page.name):
+                title, = re.findall(r"^# (.*)$", read(page), re.M)
+                self.assertIn(f"[{title}]({page.relative_to(MANUAL)})", contents)
 
     def test_every_picture_is_shown(self):
         shown = {os.path.basename(link) for page in self.pages for link in links(read(page))}
         self.assertLessEqual(set(os.listdir(os.path.join(MANUAL, "Pictures"))), shown)
 
     def test_only_pages_for_contributors_link_into_the_sources(self):
-        linking = {os.path.basename(page) for page in glob.glob(os.path.join(MANUAL, "*.md"))
+        linking = {page.name for page in manual.contents()
                    if any(".docc/" in link for link in links(read(page)))}
         self.assertLessEqual(linking, {"Architecture.md", "Contributing.md"})
 
@@ -73,9 +93,9 @@ class ManualTests(unittest.TestCase):
     def test_verbs_are_those_of_the_program(self):
         """Verbs in examples, and their long options."""
         asked = {}
-        for page in self.pages[:1] + glob.glob(os.path.join(MANUAL, "*.md")):
+        for page in self.pages[:1] + manual.contents():
             text = re.sub(r"\\\n\s*", "", read(page))
-            for line in re.findall(r"(?:^ {4,}|`)(?:sudo )?drec ([a-z][^`\n]*)", text, re.M):
+            for line in re.findall(r"(?:^ {4,}|^\$ |`)(?:sudo )?drec ([a-z][^`\n]*)", text, re.M):
                 words = re.match(r"[a-z-]+(?: [a-z-]+)*", line)
                 if words:
                     options = re.findall(r"(?<!\S)--[a-z][a-z-]+", re.split(r"#| -- ", line)[0])
