@@ -87,17 +87,25 @@ struct SellerStock: Sendable {
         stock.changes = try LatestChanges(access, at: time)
         stock.versions = pages.map(\.record.value.entry)
         stock.sellable = pages.isEmpty ? [] : try access.sellable(of: seller, at: time)
-        guard
-            stock.versions != versions || stock.changes.devices != changes.devices
-                || stock.changes.sanctions != changes.sanctions || stock.changes.day != changes.day
-        else { return stock }
+        let areFactsCurrent: Bool =
+            stock.changes.devices == changes.devices && stock.changes.sanctions == changes.sanctions
+            && stock.changes.day == changes.day
+        if areFactsCurrent, stock.versions == versions { return stock }
         var taken: Set<DeviceID> = []
         var members: [UInt64: LogIndex] = [:]
         stock.devices = [:]
         for page in pages {
-            let facts: MarketListing.Devices = try access.facts(
-                about: page.presentation.devices.devices.filter { !taken.contains($0) }, of: seller,
-                at: time)
+            let listed: [DeviceID] = page.presentation.devices.devices.filter {
+                !taken.contains($0)
+            }
+            let facts: MarketListing.Devices
+            if areFactsCurrent, let known = devices[page.record.number],
+                known.all.devices.elementsEqual(listed)
+            {
+                facts = known
+            } else {
+                facts = try access.facts(about: listed, of: seller, at: time)
+            }
             stock.devices[page.record.number] = facts
             taken.formUnion(facts.all.devices)
             for device in facts.all.devices where !facts.suspended.contains(device) {
