@@ -75,9 +75,10 @@ class Walk:
         self.owner.post("/my/leave")
         self.owner.get("/my/login")
         self.owner.post("/my/login", login="developer", password=PASSWORD)
-        for query in ("q=home-77", "q=home", "q=missing", "status=silent", f"offset={count - 50}"):
+        for query in ("q=home-77", "q=missing", "status=silent", f"page={count // 50}"):
             self.owner.get(f"/my/devices?{query}")
-        for url in ("search?q=home", "activity?action=register_devices", "devices/close"):
+        self.owner.get("/my/devices?q=home").find(f"of {count:,}")
+        for url in ("search?q=home", "activity?action=registerDevices", "devices/close"):
             self.owner.get(f"/my/{url}")
         header, row = device_table(range(count, count + 1)).splitlines()
         self.owner.post("/my/devices", **dict(zip(header.split(","), row.split(","))))

@@ -44,6 +44,8 @@ final class DeviceSearchTests {
         let others = try await add(many, of: other, to: store)
         let own = try await add(["home-1"], of: owner, to: store)
         #expect(try await store.devices(named: "home", of: [other]) == others)
+        #expect(try await store.devices(named: "home", of: [other], limit: 1) == [others[0]])
+        #expect(try await store.countDevices(named: "home", of: [other]) == many.count)
         #expect(try await store.devices(named: "home", of: [owner]) == own)
     }
 

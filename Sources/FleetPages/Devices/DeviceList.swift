@@ -46,14 +46,23 @@ package struct DeviceList: Sendable {
 
 /// Finds devices. Their names are private and only in the portal; all else is in the node.
 package struct DeviceFinder: Sendable {
+    /// A search that matches a whole fleet loads only so many names for its first pages.
+    private static let firstNames: Int = 1_000
+
     private let store: PortalStore
     private let client: NodeClient
     private let list: DeviceList
     private var query: FleetQuery
     /// The devices that the search text selects by name, if the query cannot hold them.
     private var named: [Digest]?
+    /// The number of further matches, which are not loaded.
+    private var moreNamed: Int = 0
+    private let loadsAllNames: Bool
 
-    package init(_ listing: DeviceList.Listing, _ loader: FleetLoader, clients: [FleetAccount])
+    package init(
+        _ listing: DeviceList.Listing, _ loader: FleetLoader, clients: [FleetAccount],
+        exports: Bool = false
+    )
         async throws
     {
         let visitor = loader.visitor
@@ -63,6 +72,7 @@ package struct DeviceFinder: Sendable {
             DeviceList.Owner(id: $0.id, name: $0.name, roles: $0.roles ?? [])
         }
         .sorted { $0.name.localizedStandardCompare($1.name) == .orderedAscending }
+        loadsAllNames = exports || listing.offset > Self.firstNames - listing.pageSize
         store = loader.store
         client = loader.client
         list = DeviceList(listing: listing, owners: [own] + others)
@@ -83,7 +93,12 @@ package struct DeviceFinder: Sendable {
 
     /// The text is a device's number or a part of its name; failing that, a country or a type.
     private mutating func search(_ text: String, among owners: [AccountID]) async throws {
-        var hashes = try await store.devices(named: text, of: owners)
+        // The device of a number may also be among the later names, and must count once.
+        let limit: Int = loadsAllNames || DeviceID(argument: text) != nil ? .max : Self.firstNames
+        var hashes = try await store.devices(named: text, of: owners, limit: limit)
+        if hashes.count == limit {
+            moreNamed = try await store.countDevices(named: text, of: owners) - limit
+        }
         // The portal has not seen the names of devices that were registered elsewhere.
         if hashes.isEmpty, let name = ExternalID(text) {
             for owner in try await DeviceNaming.owners(of: name, among: owners, client) {
@@ -168,7 +183,7 @@ package struct DeviceFinder: Sendable {
         list.rows = (inOrder ?? fleet.items).map {
             .init(device: $0, name: names[$0.externalIdHash])
         }
-        list.total = named?.count ?? fleet.total
+        list.total = named.map { $0.count + moreNamed } ?? fleet.total
         return list
     }
 }

@@ -32,14 +32,14 @@ struct DevicesPage: VisitorPage {
     }
 
     func export(_ query: FormValues) async throws -> PortalAnswer {
-        let finder: DeviceFinder = try await finder(query)
+        let finder: DeviceFinder = try await finder(query, exports: true)
         return .download(Download(name: "devices.csv") { try await finder.writeCSV(to: $0) })
     }
 
-    private func finder(_ query: FormValues) async throws -> DeviceFinder {
+    private func finder(_ query: FormValues, exports: Bool = false) async throws -> DeviceFinder {
         let loader = FleetLoader(visit: visit)
         return try await DeviceFinder(
-            DeviceList.listing(query), loader, clients: loader.managedClients())
+            DeviceList.listing(query), loader, clients: loader.managedClients(), exports: exports)
     }
 
     /// The table for registering many devices.

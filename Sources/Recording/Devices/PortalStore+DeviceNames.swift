@@ -58,20 +58,35 @@ extension PortalStore {
         return Dictionary(names.filter { !$0.1.isEmpty }) { $1 }
     }
 
-    /// The hashes of all devices whose names contain a text. Shorter names come first, so that an
+    /// The hashes of the devices whose names contain a text. Shorter names come first, so that an
     /// exact match leads and HOME-9 precedes HOME-10.
-    package func devices(named text: String, of accounts: [AccountID]) async throws -> [Digest] {
+    package func devices(named text: String, of accounts: [AccountID], limit: Int = .max)
+        async throws -> [Digest]
+    {
         try await queue.read { db in
-            let source: SQL =
-                try Self.indexedNames(containing: text, db).map {
-                    "json_each(\($0)) AS found CROSS JOIN device_name AS d ON d.id = found.value"
-                } ?? "device_name"
-            let request: SQLRequest<Data> = """
-                SELECT hash FROM \(source) WHERE \(Self.isAmong(accounts))
-                    AND \(Self.nameContains(text)) ORDER BY length(name), name, account
-                """
+            let matches: SQL = try Self.names(containing: text, of: accounts, db)
+            let request: SQLRequest<Data> =
+                "SELECT hash \(matches) ORDER BY length(name), name, account LIMIT \(limit)"
             return try request.fetchAll(db).compactMap { Digest(bytes: Array($0)) }
         }
+    }
+
+    package func countDevices(named text: String, of accounts: [AccountID]) async throws -> Int {
+        try await queue.read { db in
+            let matches: SQL = try Self.names(containing: text, of: accounts, db)
+            let request: SQLRequest<Int> = "SELECT count(*) \(matches)"
+            return try request.fetchOne(db) ?? 0
+        }
+    }
+
+    private static func names(containing text: String, of accounts: [AccountID], _ db: Database)
+        throws -> SQL
+    {
+        let source: SQL =
+            try indexedNames(containing: text, db).map {
+                "json_each(\($0)) AS found CROSS JOIN device_name AS d ON d.id = found.value"
+            } ?? "device_name"
+        return "FROM \(source) WHERE \(isAmong(accounts)) AND \(nameContains(text))"
     }
 
     /// The rows that may contain a text, as a JSON array. Nil if the text is too common, or if the
