@@ -7,18 +7,14 @@ import Testing
 @testable import TradePages
 
 @Suite struct ProjectDraftsTests {
-    private func profile(_ values: [String: String]) -> ProjectProfile {
-        let salt: [UInt8] = Array(repeating: 0, count: Profile.saltByteCount)
-        return ProjectProfile(
-            Profile(fields: values.map { Profile.Field(name: $0, value: $1, salt: salt) }))
-    }
-
     @Test func `the largest project comes first, in as many pages as it needs`() {
         var drafts: ProjectDrafts = ProjectDrafts()
         drafts.add(
             DeviceID(1),
-            profile(["projectName": "Clinic", "impactStory": "Cold chain", "SDGBenefits": "3, 7"]))
-        let home: ProjectProfile = profile(["projectName": "Homes"])
+            ProjectProfile([
+                "projectName": "Clinic", "impactStory": "Cold chain", "SDGBenefits": "3, 7",
+            ]))
+        let home: ProjectProfile = ProjectProfile(["projectName": "Homes"])
         for number: UInt64 in 2...10_002 { drafts.add(DeviceID(number), home) }
         let pages: [ProjectPresentation] = drafts.pages
         #expect(pages.map(\.name) == ["Homes", "Homes", "Clinic", "", ""])

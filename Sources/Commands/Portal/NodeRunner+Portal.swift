@@ -87,9 +87,7 @@ extension HostNode {
             let roots: [Digest] = try await store.read {
                 try $0.profileRoots(ofDevices: devices, at: time)
             }
-            return try await profiles.lookUp(roots).map { stored in
-                ProjectProfile(stored.json.flatMap { Profile(parsing: Array($0)) })
-            }
+            return try await profiles.values(of: roots).map { ProjectProfile($0 ?? [:]) }
         }
         heldDocument = { try await node.gateway.documents?.heldContents(of: $0) }
         salesList = { account, buyer, end, limit in

@@ -24,11 +24,8 @@ struct StoredChain: HostChain {
             try roots.filter { try access.mayRead(profile: $0, key: key) }
         }
         var found: [Digest: [String: String]] = [:]
-        for (root, stored) in zip(permitted, try await registry.lookUp(permitted))
-        where stored.json != nil || stored.order != nil {
-            let fields: [Profile.Field] =
-                stored.json.flatMap { Profile(parsing: Array($0)) }?.fields ?? []
-            found[root] = fields.reduce(into: [:]) { $0[$1.name] = $1.value }
+        for (root, values) in zip(permitted, try await registry.values(of: permitted)) {
+            found[root] = values
         }
         return found
     }

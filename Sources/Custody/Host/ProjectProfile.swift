@@ -1,20 +1,12 @@
-package import Ledger
-
 /// The columns of the device table that prefill a project page.
-package struct ProjectProfile: Hashable, Sendable {
-    package private(set) var name: String = ""
-    package private(set) var story: String?
-    package private(set) var goals: String?
+package struct ProjectProfile: Sendable {
+    package let name: String
+    package let story: String?
+    package let goals: String?
 
-    /// - Parameter profile: nil if it is erased, or the node lacks it.
-    package init(_ profile: Profile?) {
-        for field in profile?.fields ?? [] {
-            switch field.name {
-            case "projectName": name = field.value
-            case "impactStory": story = field.value
-            case "SDGBenefits": goals = field.value
-            default: break
-            }
-        }
+    package init(_ profile: [String: String]) {
+        name = profile["projectName", default: ""]
+        story = profile["impactStory"]
+        goals = profile["SDGBenefits"]
     }
 }

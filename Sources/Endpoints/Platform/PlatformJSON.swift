@@ -49,10 +49,37 @@ enum PlatformJSON: Equatable, Sendable {
         .object(members.merging(others) { $1 })
     }
 
-    func bytes() throws -> Data {
-        let encoder: JSONEncoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        return try encoder.encode(self)
+    /// Foundation's encoder is too slow for a fleet's list.
+    func bytes() throws -> [UInt8] {
+        var bytes: [UInt8] = []
+        try write(to: &bytes)
+        return bytes
+    }
+
+    private func write(to bytes: inout [UInt8]) throws {
+        switch self {
+        case .null: bytes += "null".utf8
+        case .fraction(let value) where !value.isFinite:
+            throw PlatformError(.internalServerError, "A number is out of range.")
+        case .flag, .fraction: bytes += cell.utf8
+        case .string(let text): bytes += CanonicalJSON.string(text).canonicalBytes
+        case .array(let items):
+            bytes.append(UInt8(ascii: "["))
+            for (index, item) in items.enumerated() {
+                if index > 0 { bytes.append(UInt8(ascii: ",")) }
+                try item.write(to: &bytes)
+            }
+            bytes.append(UInt8(ascii: "]"))
+        case .object(let members):
+            bytes.append(UInt8(ascii: "{"))
+            for (index, name) in members.keys.sorted().enumerated() {
+                if index > 0 { bytes.append(UInt8(ascii: ",")) }
+                try Self.string(name).write(to: &bytes)
+                bytes.append(UInt8(ascii: ":"))
+                try members[name]?.write(to: &bytes)
+            }
+            bytes.append(UInt8(ascii: "}"))
+        }
     }
 
     func response(_ status: HTTPResponse.Status = .ok) throws -> Response {
@@ -66,7 +93,7 @@ enum PlatformJSON: Equatable, Sendable {
     ]
 }
 
-extension PlatformJSON: Codable {
+extension PlatformJSON: Decodable {
     init(from decoder: any Decoder) throws {
         let value: any SingleValueDecodingContainer = try decoder.singleValueContainer()
         if value.decodeNil() || decoder.codingPath.count > Self.depthLimit {
@@ -81,18 +108,6 @@ extension PlatformJSON: Codable {
             self = .flag(flag)
         } else {
             self = .array(try value.decode([PlatformJSON].self))
-        }
-    }
-
-    func encode(to encoder: any Encoder) throws {
-        var container: any SingleValueEncodingContainer = encoder.singleValueContainer()
-        switch self {
-        case .null: try container.encodeNil()
-        case .flag(let value): try container.encode(value)
-        case .fraction(let value): try container.encode(value)
-        case .string(let value): try container.encode(value)
-        case .array(let all): try container.encode(all)
-        case .object(let all): try container.encode(all)
         }
     }
 }

@@ -13,7 +13,7 @@ import Wire
 /// A request with a valid token, and the account that it acts for.
 struct PlatformRequest: Sendable {
     /// The items of an unpaged list that are in memory at a time.
-    private static let chunkSize: Int = 1_000
+    private static let chunkSize: Int = 500
 
     let service: PlatformService
     let caller: TokenClient

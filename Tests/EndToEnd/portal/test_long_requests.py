@@ -21,7 +21,7 @@ class LongRequests(PortalWalk):
     def owner(self, login):
         account, signer = self.register("developer")
         self.drec("device", "import", self.write(
-            "devices.csv", f"name,country,lat,lon,kW,since\nhome,KEN,-1,{account[1:]},5,2021-01-05\n"), *signer)
+            "devices.csv", f"name,country,lat,lon,kW,since\nhome,KEN,-1,36.8,5,2021-01-{account[1:]:0>2}\n"), *signer)
         table = "".join(["device,start,end,wh\n", *reads("home", range(3), 10_000)])
         self.drec("readings", "submit", self.write("reads.csv", table), *signer)
         return account, self.member(login, signer)
