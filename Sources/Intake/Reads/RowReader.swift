@@ -284,8 +284,11 @@ struct RowReader: Sendable {
     func text(_ column: Int, _ record: TableRecord) -> String {
         guard record.fields.indices.contains(column) else { return "" }
         let text = record.fields[column].trimmed
-        return text.utf8.allSatisfy { $0 < 0x80 }
-            ? text : text.precomposedStringWithCompatibilityMapping
+        if text.utf8.allSatisfy({ $0 < 0x80 }) { return text }
+        // Normalising is slow, and some exports have no-break spaces in every row.
+        let spaced: String = text.withPlainSpaces
+        return spaced.utf8.allSatisfy { $0 < 0x80 }
+            ? spaced : spaced.precomposedStringWithCompatibilityMapping
     }
 
     func told<Value>(

@@ -47,6 +47,13 @@ extension String {
         return String(self[first...last])
     }
 
+    /// With ordinary spaces instead of no-break ones.
+    var withPlainSpaces: String {
+        guard utf8.contains(0xA0) else { return self }
+        return unicodeScalars.split(separator: "\u{A0}", omittingEmptySubsequences: false)
+            .map { String($0) }.joined(separator: " ")
+    }
+
     /// Letters and digits alone, in lower case: `Off-Grid Community` → `offgridcommunity`.
     var nameKey: String { String(lowercased().filter { $0.isLetter || $0.isNumber }) }
 }

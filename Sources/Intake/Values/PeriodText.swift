@@ -4,7 +4,9 @@ import Foundation
 /// `00:00-01:00`.
 struct PeriodText {
     /// Spaced marks come first, since the tight ones also occur inside dates.
-    private static let marks = [" - ", "–", "—", "~", " to ", " bis ", " au ", " al ", "/", "-"]
+    private static let marks: [[UInt8]] = [
+        " - ", "–", "—", "~", " to ", " bis ", " au ", " al ", "/", "-",
+    ].map { Array($0.utf8) }
 
     let start: String
     /// May be a time of day alone.
@@ -13,17 +15,22 @@ struct PeriodText {
     init?(_ text: String) {
         guard (9...80).contains(text.utf8.count), text.utf8.count(where: DecimalText.isDigit) >= 6
         else { return nil }
-        let text = text.utf8.contains(0xA0) ? text.replacing("\u{A0}", with: " ") : text
+        // Each row comes here several times, and searching characters is slow.
+        let bytes: [UInt8] = Array(text.withPlainSpaces.utf8)
         for mark in PeriodText.marks {
-            for range in text.ranges(of: mark).prefix(6).reversed() {
-                let start = String(text[..<range.lowerBound]).trimmed
-                let end = String(text[range.upperBound...]).trimmed
+            let places: [Int] = bytes.indices.filter {
+                bytes[$0] == mark[0] && bytes[$0...].starts(with: mark)
+            }
+            for place in places.prefix(6).reversed() {
+                let start = String(decoding: bytes[..<place], as: UTF8.self).trimmed
+                let end = String(decoding: bytes[(place + mark.count)...], as: UTF8.self).trimmed
                 let isPeriod =
                     TableHead.isClock(end)
                     ? TableHead.isClock(start) || start.contains(":") && TableHead.isTime(start)
                     : TableHead.isTime(start) && TableHead.isTime(end)
                 guard isPeriod else { continue }
-                (self.start, self.end) = (start, end)
+                self.start = start
+                self.end = end
                 return
             }
         }
