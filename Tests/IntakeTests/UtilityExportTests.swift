@@ -112,6 +112,7 @@ struct UtilityExportTests {
             "Site 2026-01-02:5 2026-01-02:4 2026-01-02:6"
         ),
         ("Date,Wh\n2025-12-30 23:59,5\n2025-12-31 23:59,4", "Site 2025-12-30:5 2025-12-31:4"),
+        ("Period,Wh\n2026-01-02\u{A0}08:00–09:00,5", "Site 2026-01-02:5"),
         ("Datum;Wh\nFreitag, 2.1.2026;5", "Site 2026-01-02:5"),
         (
             "Date,Delivered Wh\n2026-01-02,5\nDate,Received Wh\n2026-01-02,9\n"
@@ -172,6 +173,23 @@ struct UtilityExportTests {
         let text = "month,Lamu Wh,Voi Wh,Jumla Wh\n2026-01,5,2,7\n2026-02,4,1,5"
         #expect(result(text).contains("not clear which column"))
         #expect(result("month,usage1 Wh,usage2 Wh\n2026-01,5,2").contains("not clear which column"))
+    }
+
+    @Test("A column called Day is a tariff unless it repeats the dates")
+    func dayOfMonth() {
+        let text: String = "Date,Day,Usage\n1/13/2026,13,5\n1/14/2026,14,4"
+        #expect(result(text) { $0.unit = .wattHour } == "Site 2026-01-13:5 2026-01-14:4")
+        #expect(result(text.replacing(",14,", with: ",2,")).contains("not clear which column"))
+    }
+
+    @Test("Among days that end at 23:59, one that was read early is still a whole day")
+    func earlyReading() throws {
+        let days: [String] = (10...19).map { "\n2026-01-\($0) 23:59,\(5 + $0 % 3)" }
+        let text: String = "Time,Usage Wh" + days.joined()
+        let early: String = text.replacing("14 23:59", with: "14 10:15")
+        #expect(result(early) == result(text))
+        #expect(try read(early).sites[0].rows.allSatisfy { $0.seconds == 86_400 })
+        #expect(result(text + "\n2026-01-19 10:15,2").hasPrefix("refused"))
     }
 
     @Test("Quarter hours that only end at midnight may be named by either end")

@@ -1,4 +1,5 @@
 import Localization
+import Primitives
 
 /// Chooses the column of consumption, or those of each site or hour.
 extension ConsumptionColumns {
@@ -100,10 +101,23 @@ extension ConsumptionColumns {
             guard column.numbers > 0 || hasUnit && head.rowCount > TableHead.limit / 2,
                 hasUnit || column.numbers * 2 >= head.rowCount - column.blanks,
                 !CalendarColumns.years.contains(column.name.folded),
-                !CalendarColumns.months.contains(column.name.folded)
+                !CalendarColumns.months.contains(column.name.folded),
+                !repeatsDayOfMonth(place, head)
             else { return nil }
             let isPower = Vocabulary.power.matches(column.name) || column.name.has(["demand"])
             return Self.candidate(place, column, isInWatts: isPower && hasPowerRows)
+        }
+    }
+
+    /// "Day" may also be a tariff, so its numbers must be those in the dates.
+    private func repeatsDayOfMonth(_ place: Int, _ head: TableHead) -> Bool {
+        guard CalendarColumns.days.contains(head.columns[place].name.folded) else { return false }
+        return DateOrder.allCases.contains { order in
+            head.rows.allSatisfy { row in
+                let date: String = row.text(read.start?.column)
+                guard let time = try? WrittenTime(date, order: order) else { return false }
+                return Int(row.text(place)) == LocalDay(number: time.dayNumber).date.day
+            }
         }
     }
 

@@ -92,6 +92,11 @@ extension ReadFile {
         var step: Step? = longest.spacing.shortest
         if let months = longest.spacing.shortestMonths { step = months }
         if step == nil, timeName.has(CalendarColumns.months) { step = .months(1) }
+        // A utility dates a day by its last reading, which comes early on a few days.
+        let hasLateDays: Bool =
+            columns.isConsumption && longest.spacing.common == .day
+            && longest.edges.dayEnds * 5 >= longest.rows * 4
+        if hasLateDays { step = .day }
         if let seconds = reader.options.intervalSeconds { step = .seconds(Int(seconds)) }
         guard let step else { return nil }
         let month: Int = Step.months(1).seconds
@@ -103,7 +108,8 @@ extension ReadFile {
             let areComplete: Bool = series.values.allSatisfy { $0.edges.monthEnds == $0.rows }
             return months == 1 || areComplete ? .months(months) : nil
         }
-        if longest.edges.earliestClock >= 86_340, step.seconds.isMultiple(of: Step.day.seconds),
+        let areDayEnds: Bool = hasLateDays || longest.edges.earliestClock >= TimeEdges.lastMinute
+        if areDayEnds, step.seconds.isMultiple(of: Step.day.seconds),
             reader.options.timestampMeans == nil, !columns.isOwn
         {
             return step
@@ -125,6 +131,10 @@ extension ReadFile {
 
 /// Where a device's times lie in their days and months, on the file's clock.
 struct TimeEdges: Sendable {
+    /// 23:59, in seconds since midnight.
+    static let lastMinute: Int = 86_340
+
+    private(set) var dayEnds: Int = 0
     private(set) var areDates: Bool = true
     private(set) var areMonthStarts: Bool = true
     private(set) var monthEnds: Int = 0
@@ -148,6 +158,7 @@ struct TimeEdges: Sendable {
         if time.wallSeconds >= last { latest = time }
         let clock: Int = time.wallSeconds % Step.day.seconds
         earliestClock = min(earliestClock, clock)
+        if clock >= Self.lastMinute { dayEnds += 1 }
         hasOffsets = hasOffsets || time.offset != nil
         areDates = areDates && time.isDay
         guard areMonthStarts || areMonthEnds else { return }
@@ -156,7 +167,7 @@ struct TimeEdges: Sendable {
         // East of Greenwich, a month starts in the evening of UTC.
         let isEvening: Bool = time.offset == 0 && clock >= 36_000 && clock.isMultiple(of: 900)
         areMonthStarts = areMonthStarts && (day.day == 1 || isLastDay && isEvening)
-        if isLastDay, clock == 0 || clock >= 86_340 {
+        if isLastDay, clock == 0 || clock >= Self.lastMinute {
             monthEnds += 1
         } else {
             firstOther = min(firstOther, time.wallSeconds)

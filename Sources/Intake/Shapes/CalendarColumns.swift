@@ -10,7 +10,7 @@ struct CalendarColumns: TableShape {
         "month", "monat", "mois", "mes", "mese", "maand", "kuukausi", "kuu", "miesiac", "mesic",
         "manad", "maned",
     ]
-    private static let days: Set = ["day", "tag", "jour", "dia", "giorno", "dag"]
+    static let days: Set = ["day", "tag", "jour", "dia", "giorno", "dag"]
 
     private let headerLine: Int
     private let year: Int?
