@@ -188,7 +188,8 @@ struct UtilityExportTests {
         let text: String = "Time,Usage Wh" + days.joined()
         let early: String = text.replacing("14 23:59", with: "14 10:15")
         #expect(result(early) == result(text))
-        #expect(try read(early).sites[0].rows.allSatisfy { $0.seconds == 86_400 })
+        let rows: [ConsumptionFile.Row] = try read(early).sites[0].rows
+        #expect(rows.allSatisfy { $0.end.rawValue - $0.start.rawValue == 86_400 })
         #expect(result(text + "\n2026-01-19 10:15,2").hasPrefix("refused"))
     }
 
