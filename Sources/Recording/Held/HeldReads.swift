@@ -21,15 +21,17 @@ extension PortalContext {
     /// Lets a key issue the held readings of the keys that it replaces.
     func handOverHeldReads(from replaced: Set<PublicKey>, to key: SigningKey) async throws {
         guard !replaced.isEmpty else { return }
+        var moved: [HeldReads] = []
         for held in try await store.heldReads() {
             let place: Seal.Place = HeldReads.place(held.entry)
             guard let old = keys.open(held.seed, at: place), replaced.contains(old.publicKey) else {
                 continue
             }
-            try await store.add(
+            moved.append(
                 HeldReads(entry: held.entry, account: held.account, seed: keys.seal(key, at: place))
             )
         }
+        try await store.add(moved)
     }
 
     /// An administrator's key is not stored for that long. Its owner issues on the review's page.
@@ -39,20 +41,25 @@ extension PortalContext {
         guard !entries.isEmpty, let record = try await client.validKey(key.publicKey),
             !record.roles.contains(.admin)
         else { return }
-        for entry in entries {
-            let seed = keys.seal(key, at: HeldReads.place(entry))
-            try await store.add(HeldReads(entry: entry, account: account, seed: seed))
-        }
+        try await store.add(
+            entries.map {
+                HeldReads(
+                    entry: $0, account: account, seed: keys.seal(key, at: HeldReads.place($0)))
+            })
     }
 }
 
 extension PortalStore {
-    func add(_ held: HeldReads) async throws {
-        try await write(
-            """
-            INSERT OR REPLACE INTO held_reads
-            VALUES (\(held.entry.rawValue), \(held.account), \(Data(held.seed)))
-            """)
+    func add(_ entries: [HeldReads]) async throws {
+        try await queue.write { db in
+            let insert: Statement = try db.cachedStatement(
+                sql: "INSERT OR REPLACE INTO held_reads VALUES (?, ?, ?)")
+            for held in entries {
+                try insert.execute(arguments: [
+                    held.entry.rawValue, held.account.rawValue, Data(held.seed),
+                ])
+            }
+        }
     }
 
     func heldReads() async throws -> [HeldReads] { try await heldReads(where: "TRUE") }

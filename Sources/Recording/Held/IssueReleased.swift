@@ -15,7 +15,15 @@ package struct IssueReleased: Routine {
     package init(_ context: PortalContext) { self.context = context }
 
     package func due(at now: Timestamp) async throws -> [LogIndex] {
-        try await context.store.heldReads().map(\.entry)
+        let stored: [HeldReads] = try await context.store.heldReads()
+        // A fleet can have thousands, too many for a request each at every interval.
+        var undecided: Set<LogIndex> = []
+        for account in Set(stored.map(\.account)) {
+            let held: [V1.Review] = try await context.client.all(
+                .reviews(account: account, status: .held))
+            undecided.formUnion(held.map(\.entry))
+        }
+        return stored.map(\.entry).filter { !undecided.contains($0) }
     }
 
     package func run(_ entry: LogIndex, at now: Timestamp) async throws {
