@@ -11,6 +11,7 @@ NOT_WALKED: dict[str, list[str]] = {
     "They concern a login, a key or a setting, and read no devices.": [
         "POST /my/code", "POST /my/you", "POST /my/keys", "POST /my/sheet", "POST /my/recover", "POST /my/move",
         "POST /my/email", "GET /my/email/confirm", "POST /my/email/confirm", "POST /my/webhooks", "POST /my/network",
+        "GET /my/email", "GET /my/webhooks", "GET /my/sheet",
         "POST /v1/acting/*/account-recover", "POST /v1/acting/*/account-veto",
     ],
     "They concern an account that has no devices yet.": [

@@ -105,9 +105,10 @@ class Walk:
         program.get(result["refusedRows"])
 
     def held_readings(self) -> None:
+        """Each held device takes an entry of its own, so these are a thousandth of a large fleet."""
         for month in (9, 10):
             period = (datetime.date(YEAR - 1, month, 1), datetime.date(YEAR - 1, month, 8))
-            table = reading_table(range(self.size // 2), *period, daily_wh=900)
+            table = reading_table(range(max(5, self.size // 200)), *period, daily_wh=900)
             self.programs["developer"].send("POST", "/v1/acting/A2/reads", table, "text/csv").find('"refused":0')
         review = self.auditor.get("/my/reviews").find(r"/my/reviews/\d+")
         self.auditor.get(review)
@@ -308,8 +309,6 @@ class Walk:
                     if kind not in shapes and "lang=" not in link:
                         shapes.add(kind)
                         pending.append(link)
-        for page in ("email", "webhooks", "sheet"):
-            self.owner.get(f"/my/{page}")
         for page in ("code", "move", "new-sheet", "recover", "register", "report"):
             self.fleet.client("visitor").get(f"/my/{page}")
 
