@@ -201,8 +201,13 @@ class Walk:
         fields = {"beneficiary": "Acme Kenya", "year": str(YEAR), "country": "KEN"}
         program = self.programs["buyer"]
         claim = program.send("POST", "/v1/acting/A3/claim-plan", *multipart(fields, files)).json
-        self.act("buyer", "claim-redeem", claim=claim["id"], fingerprint=claim["plan"]["fingerprint"])
+        url = f"/v1/acting/A3/claims/{claim['id']}"
+        working = '"stage":"working"'
+        plan = wait_for(program, url, working).json["plan"]
+        self.act("buyer", "claim-redeem", claim=claim["id"], fingerprint=plan["fingerprint"])
+        wait_for(program, url, working)
         self.act("buyer", "claim-report", claim=claim["id"])
+        wait_for(program, url, working)
         for route in ("", f"/{claim['id']}", f"/{claim['id']}/report.zip"):
             program.get(f"/v1/acting/A3/claims{route}")
         fields |= {"do": "claim-plan", "beneficiary": "Acme Coast"}
