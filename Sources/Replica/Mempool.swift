@@ -11,6 +11,11 @@ struct Mempool: Sendable {
         var isShared: Bool
         /// The last question before it came, see ``Freshness``.
         let question: UInt64
+
+        /// Whether some node has tried it already, and another trial would take long.
+        var isPresumedValid: Bool {
+            isShared && transaction.transaction.bytes.count >= ReplicaLimits.bulkyBytes
+        }
     }
 
     let countLimit: Int

@@ -27,6 +27,9 @@ package enum ReplicaLimits {
     /// Waiting transactions that are sent to the authorities again at a time, and how often.
     package static let forwardedTransactions = 256
     package static let forwardMilliseconds: UInt64 = 5_000
+    /// From this size on, a transaction that another node has tried is not tried again only to
+    /// learn whether there is work.
+    package static let bulkyBytes: Int = 16 * 1_024
     /// Clients who wait for an up-to-date state at once.
     package static let inquirers = 1_024
     /// Transactions that did not hold when they came, and are tried again on each new block.

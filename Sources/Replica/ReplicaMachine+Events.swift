@@ -133,9 +133,11 @@ extension ReplicaMachine {
         wasBehind = wasBehind || !isUpToDate
         followClaims()
         // Nothing was refused while there might have been more blocks.
-        if wasBehind, isUpToDate, !pool.isEmpty { try judgePool(final, saysAgain: false) }
+        if wasBehind, isUpToDate, !pool.isEmpty {
+            try judgePool(final, saysAgain: false, presumes: true)
+        }
         sendFetches()
-        forwardAgain()
+        try forwardAgain(final)
         announceTimer()
     }
 

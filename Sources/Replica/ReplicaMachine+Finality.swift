@@ -99,7 +99,7 @@ extension ReplicaMachine {
         if let run { welcomeNewcomers(since: committee, with: run) }
         resumeSigning()
         try readChange(final)
-        try judgePool(final, saysAgain: true)
+        try judgePool(final, saysAgain: true, presumes: true)
     }
 
     private func run(of written: UnwrittenBlocks) -> BlockRun? {

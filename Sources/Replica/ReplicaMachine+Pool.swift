@@ -12,7 +12,7 @@ extension ReplicaMachine {
         if hasWork {
             tell(.workChanged(isPending: true))
         } else {
-            try judgePool(final, saysAgain: true)
+            try judgePool(final, saysAgain: true, presumes: true)
         }
     }
 
@@ -48,7 +48,7 @@ extension ReplicaMachine {
 
     /// What waits is sent again until it is final, first what clients of this node wait for. The
     /// others' too: a node may have died that told nobody else.
-    mutating func forwardAgain() {
+    mutating func forwardAgain(_ final: any FinalChain) throws {
         guard !pool.isEmpty, hasOthers else {
             forwardDue = nil
             return
@@ -58,6 +58,9 @@ extension ReplicaMachine {
             return
         }
         armForward()
+        if pool.entries.contains(where: \.isPresumedValid) {
+            try judgePool(final, saysAgain: false)
+        }
         let limit = ReplicaLimits.forwardedTransactions
         var waiting = Array(pool.entries.lazy.filter { $0.isOwn && $0.isShared }.prefix(limit))
         waiting += pool.entries.lazy.filter { !$0.isOwn }.prefix(limit - waiting.count)
@@ -71,10 +74,14 @@ extension ReplicaMachine {
     /// Tries from the oldest on, to the first one that is valid; those before it are refused, for
     /// nothing that could help them came earlier. While blocks are open or missing that may
     /// change the answer, nothing is refused.
-    mutating func judgePool(_ final: any FinalChain, saysAgain: Bool) throws {
+    ///
+    /// - Parameter presumes: whether a bulky transaction that was shared counts as valid untried.
+    ///   A leader that finds nothing to build tries it, and so does every node that forwards again.
+    mutating func judgePool(_ final: any FinalChain, saysAgain: Bool, presumes: Bool = false) throws
+    {
         var isPending = !pool.isEmpty
         if isPending, isUpToDate, executed.blocks.isEmpty {
-            isPending = try refuseUntilValid(finalTip(final))
+            isPending = try refuseUntilValid(finalTip(final), presumes: presumes)
         }
         isPending = isPending || isChangeDue
         guard isPending != hasWork || saysAgain else { return }
@@ -83,13 +90,15 @@ extension ReplicaMachine {
         tell(.workChanged(isPending: isPending))
     }
 
-    private mutating func refuseUntilValid(_ tip: BlockTip) throws -> Bool {
+    private mutating func refuseUntilValid(_ tip: BlockTip, presumes: Bool) throws -> Bool {
         var execution = try trial(on: tip)
         var refusals: [(entry: Mempool.Entry, reason: Refusal)] = []
         var isValid = false
         for entry in pool.entries {
             do {
-                _ = try execution.apply(entry.transaction.transaction)
+                if !presumes || !entry.isPresumedValid {
+                    _ = try execution.apply(entry.transaction.transaction)
+                }
                 isValid = true
                 break
             } catch let refusal as Refusal {

@@ -51,6 +51,34 @@ struct PoolTests {
         #expect(try network.audit() == [])
     }
 
+    @Test(
+        "A bulky transaction that a peer wrongly shared is dropped, and the network rests again",
+        arguments: [[1], [2], [2, 3], [1, 2, 3]])
+    func bulkyAndInvalid(receivers: [Int]) throws {
+        var network = try ReplicaNetwork(4)
+        try network.start()
+        // Neither the account nor its devices exist.
+        let bytes = network.sample.reads(
+            (1...1_500).map { SampleNetwork.history($0, "2021-03-01", 400) })
+        try #require(bytes.count >= ReplicaLimits.bulkyBytes)
+        let shared = try CheckedTransaction(decoding: bytes, network: network.sample.network)
+        let id = shared.id
+        try network.run(for: 1_000)
+        for receiver in receivers { try network.tell(.submitted([shared], isOwn: false), receiver) }
+        try network.run(for: 500)
+        // Authority 1 leads, and so has tried it at once.
+        let pooled = receivers.filter { network.processes[$0].machine?.isPooled(id) == true }
+        #expect(pooled == receivers.filter { $0 != 1 })
+        try network.run(for: 20_000)
+        #expect(network.processes.allSatisfy { $0.machine?.isPooled(id) == false })
+        let sent = network.messageCount
+        try network.run(for: 15_000)
+        #expect(network.messageCount == sent)
+        let valid = try network.submit(network.sample.account("later"))
+        #expect(try network.run(for: 10_000) { $0.areFinal([valid]) })
+        #expect(try network.audit() == [])
+    }
+
     @Test("Transactions of a block that lost wait again where nobody handed them in")
     func putBack() throws {
         var network = try ReplicaNetwork(4)
