@@ -8,7 +8,7 @@ import Synchronization
 /// not checked again when a block brings it.
 ///
 /// Known by their very bytes, so that they need not be decoded again: an id says nothing about
-/// signatures. They are looked up by their last ones, which are a signature's mostly.
+/// signatures. They are looked up by the hash of those bytes.
 ///
 /// A faulty authority can push others out by what it forwards or proposes. That costs each of them
 /// a second check, and changes no verdict.
@@ -20,7 +20,7 @@ final class CheckedTransactions: Sendable {
 
     private struct State {
         var known: [Digest: CheckedTransaction] = [:]
-        /// By arrival, by their last bytes.
+        /// By arrival.
         var order: [Digest] = []
         /// Nothing is left in the order before this place.
         var oldest = 0
@@ -30,10 +30,8 @@ final class CheckedTransactions: Sendable {
     private let state = Mutex(State())
 
     subscript(bytes: Data) -> CheckedTransaction? {
-        guard let end = CheckedTransactions.end(of: bytes),
-            let known = state.withLock({ $0.known[end] }), known.transaction.bytes == bytes
-        else { return nil }
-        return known
+        let hash: Digest = Digest.sha256(bytes)
+        return state.withLock { $0.known[hash] }
     }
 
     /// The one that is known, or one that is checked now and remembered.
@@ -49,17 +47,13 @@ final class CheckedTransactions: Sendable {
         return new
     }
 
-    private static func end(of bytes: Data) -> Digest? {
-        Digest(bytes: bytes.suffix(Digest.byteCount))
-    }
-
     func remember(_ transaction: CheckedTransaction) {
-        guard let end = CheckedTransactions.end(of: transaction.transaction.bytes) else { return }
+        let hash: Digest = Digest.sha256(transaction.transaction.bytes)
         let size = Inbox.size(of: transaction.transaction)
         state.withLock { state in
-            guard state.known[end] == nil else { return }
-            state.known[end] = transaction
-            state.order.append(end)
+            guard state.known[hash] == nil else { return }
+            state.known[hash] = transaction
+            state.order.append(hash)
             state.bytes += size
             while state.bytes > CheckedTransactions.byteLimit, state.oldest < state.order.count {
                 let gone = state.order[state.oldest]
@@ -79,9 +73,9 @@ final class CheckedTransactions: Sendable {
 
     /// What is final needs no check any more.
     func forget(_ transaction: Transaction) {
-        guard let end = CheckedTransactions.end(of: transaction.bytes) else { return }
+        let hash: Digest = Digest.sha256(transaction.bytes)
         state.withLock { state in
-            guard let gone = state.known.removeValue(forKey: end) else { return }
+            guard let gone = state.known.removeValue(forKey: hash) else { return }
             state.bytes -= Inbox.size(of: gone.transaction)
         }
     }
