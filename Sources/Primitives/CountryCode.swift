@@ -8,7 +8,8 @@ package struct CountryCode: Hashable, Comparable, Sendable, CustomStringConverti
     private let letter2: UInt8
 
     /// Nil unless the text is exactly three letters `A`–`Z`.
-    package init?(_ text: some StringProtocol) {
+    @_specialize(where Text == String)
+    package init?<Text: StringProtocol>(_ text: Text) {
         let letters = Array(text.utf8)
         guard letters.count == 3,
             letters.allSatisfy({ (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) })

@@ -31,7 +31,7 @@ package struct MessageReader {
     package mutating func bytes(_ field: UInt64) -> Data {
         guard let content = content(field) else { return Data() }
         if content.isEmpty { hasFailed = true }
-        return Data(content)
+        return content.baseAddress.map { Data(bytes: $0, count: content.count) } ?? Data()
     }
 
     /// A message within, whatever it holds; nil where there is none.
@@ -44,6 +44,22 @@ package struct MessageReader {
         let value = body(&reader)
         if !reader.isComplete { hasFailed = true }
         return value
+    }
+
+    package mutating func text(_ field: UInt64) -> String {
+        guard let content = content(field) else { return "" }
+        let text: String = String(decoding: content, as: UTF8.self)
+        // Decoding replaces invalid bytes.
+        if content.isEmpty || !text.utf8.elementsEqual(content) { hasFailed = true }
+        return text
+    }
+
+    /// Visits the numbers of a packed repeated field.
+    @inlinable
+    package mutating func forEachPacked(_ field: UInt64, _ body: (UInt64) -> Void) {
+        _ = message(field) { numbers in
+            while !numbers.hasFailed, !numbers.isComplete { body(numbers.varint()) }
+        }
     }
 
     /// The content of bytes or of a message, in place; nil where there is none.

@@ -19,7 +19,8 @@ extension StateReader {
     }
 
     package func baseline(of device: DeviceID) throws -> ProtoBaselineValue {
-        try message(ProtoBaselineValue.self, for: .baseline(device)) ?? ProtoBaselineValue()
+        guard let bytes = try value(for: .baseline(device)) else { return ProtoBaselineValue() }
+        return try decode(ProtoBaselineValue.self, bytes, .baseline(device))
     }
 }
 

@@ -235,7 +235,7 @@ extension BlockExecution {
         of device: DeviceID, owner: AccountID, _ intake: ReadIntake?,
         known: inout DefaultProjects
     ) throws -> ProjectID {
-        var name = intake?.latestDetails(of: device)?.country ?? known.countries[device]
+        var name = intake?.country(of: device) ?? known.countries[device]
         if name == nil {
             name = try state.lastRevision(of: device)?.value.details.country
             known.countries[device] = name

@@ -5,8 +5,9 @@ import Wire
 extension ReadIntake {
     /// A device's UTC year as the state had it before the submission.
     struct Year {
-        /// Wh by month.
-        let totals: [CivilMonth: UInt64]
+        let number: Int
+        /// Wh by month, except for the months that the submission had loaded by then.
+        let totals: InlineArray<12, UInt64>
         /// Wh.
         let limit: UInt64
     }
@@ -22,16 +23,20 @@ extension BlockExecution {
             let yield = Ceiling.seasonal(
                 try countryYield(revision.details.country, intake: &intake), context.parameters)
         else { return }
-        var added: [Int: UInt64] = [:]
-        for part in parts { added[part.month.month.year, default: 0] += part.shares.reduce(0, +) }
-        for (number, energy) in added.sorted(by: { $0.key < $1.key }) where energy > 0 {
-            let year = try device.years[number] ?? load(year: number, parts, of: device, yield)
-            device.years[number] = year
-            var totals = year.totals
-            for month in device.months where month.month.year == number {
-                totals[month.month] = month.total
+        guard let first = parts.first?.month.month.year, let last = parts.last?.month.month.year
+        else { return }
+        for number in first...last {
+            var total: UInt64 = 0
+            for part in parts where part.month.month.year == number {
+                total += part.shares.reduce(0, +)
             }
-            let total = totals.values.reduce(energy, +)
+            guard total > 0 else { continue }
+            let year: ReadIntake.Year = try year(number, of: device, yield)
+            var totals: InlineArray<12, UInt64> = year.totals
+            for month in device.months where month.month.year == number {
+                totals[month.month.month - 1] = month.total
+            }
+            for index in totals.indices { total += totals[index] }
             guard total <= year.limit else {
                 throw Refusal(
                     .aboveYearLimit, "watt_hours",
@@ -41,27 +46,33 @@ extension BlockExecution {
         }
     }
 
-    private func load(
-        year: Int, _ parts: [ReadIntake.MonthPart], of device: ReadIntake.Device,
-        _ yield: ProtoYield
-    ) throws -> ReadIntake.Year {
-        let ordinal = parts.first { $0.month.month.year == year }?.month.month.ordinal ?? 0
-        let months = (0..<12).map { CivilMonth(ordinal: ordinal - ordinal % 12 + $0) }
-        var totals: [CivilMonth: UInt64] = [:]
-        for month in months where month.start <= context.time {
-            totals[month] = try state.message(
-                ProtoDeviceMonthValue.self, for: .deviceMonth(device.id, month)
-            )?.dayWattHours.reduce(0, +)
+    private mutating func year(_ number: Int, of device: ReadIntake.Device, _ yield: ProtoYield)
+        throws -> ReadIntake.Year
+    {
+        if let known = device.years.first(where: { $0.number == number }) { return known }
+        let january: UInt32 = UInt32(12 * number)
+        let now: CivilMonth = CivilMonth(context.time)
+        var totals: InlineArray<12, UInt64> = InlineArray(repeating: 0)
+        for index in totals.indices {
+            let month: CivilMonth = CivilMonth(ordinal: january + UInt32(index))
+            guard month <= now, device.month(month) == nil,
+                let leaf = try state.value(for: .deviceMonth(device.id, month))
+            else { continue }
+            totals[index] = ProtoDeviceMonthValue.wattHours(in: leaf)
         }
-        let (start, end) = (months[0].start, months[11].end)
+        let start: Timestamp = CivilMonth(ordinal: january).start
+        let end: Timestamp = CivilMonth(ordinal: january + 11).end
         let commissioned = Timestamp(device.first.details.commissioned)
-        let limit = Ceiling.period(
-            capacity: try largestCapacity(of: device, from: start, to: end),
+        let capacity: Watts = try largestCapacity(of: device, from: start, to: end)
+        let limit = ceilings.period(
+            capacity: capacity,
             seconds: end.rawValue - start.rawValue,
             years: Ceiling.completedYears(from: commissioned, to: end),
             yieldMilli: yield.kwhPerKwp * 1_000, factorPpm: context.parameters.monthFactorPpm,
             parameters: context.parameters)
-        return ReadIntake.Year(totals: totals, limit: limit)
+        let year: ReadIntake.Year = ReadIntake.Year(number: number, totals: totals, limit: limit)
+        device.years.append(year)
+        return year
     }
 
     /// A device that shrinks must still have room for what it generated before.

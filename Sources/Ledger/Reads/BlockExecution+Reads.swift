@@ -24,6 +24,7 @@ extension BlockExecution {
         var intake = ReadIntake(
             owner: id, network: context.network,
             explicitWindowsOnly: action.deferMint && !keepsWindows, isDeferred: action.deferMint)
+        intake.reserveCapacity(transaction.reads.count)
         if !action.replaces.isEmpty || !action.counters.isEmpty {
             intake.replace(try withdraw(replacedBy: action, of: id))
         }

@@ -85,7 +85,7 @@ package enum Expectation {
 
     /// The integer below the square root, by Newton's steps from above.
     private static func root(of square: UInt64) -> UInt64 {
-        var root = square / 2 + 1
+        var root: UInt64 = 1 << ((square.bitWidth - square.leadingZeroBitCount + 1) / 2)
         while true {
             let next = (root + square / root) / 2
             guard next < root else { return root }

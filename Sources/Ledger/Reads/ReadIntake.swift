@@ -32,8 +32,8 @@ struct ReadIntake {
         var isBaselineChanged = false
         /// The time in which an attested project has it, as a row before has found it.
         var assignment: AttestedAssignment?
-        /// By year, only where a year has a ceiling of its own.
-        var years: [Int: Year] = [:]
+        /// Empty unless a year has a ceiling of its own.
+        var years: [Year] = []
         /// The months that its rows touched, in order of first touch; rows mostly ask for the last.
         fileprivate(set) var months: [Month] = []
 
@@ -181,6 +181,11 @@ struct ReadIntake {
         self.isEvidence = isEvidence
     }
 
+    mutating func reserveCapacity(_ rows: Int) {
+        devices.reserveCapacity(rows)
+        windows.reserveCapacity(rows)
+    }
+
     /// A device that a row before has loaded.
     mutating func device(_ id: DeviceID) -> Device? {
         if let latest, latest.id == id { return latest }
@@ -189,8 +194,8 @@ struct ReadIntake {
         return known
     }
 
-    /// What a device that a row has loaded is by its latest revision.
-    func latestDetails(of id: DeviceID) -> ProtoDeviceDetails? { devices[id]?.last.details }
+    /// The country of a device that a row has loaded.
+    func country(of id: DeviceID) -> String? { devices[id]?.last.details.country }
 
     /// The end of the latest assignment of a device that a row has loaded.
     func assignedUntil(_ id: DeviceID) -> UInt64 { devices[id]?.baseline.assignedUntil ?? 0 }
