@@ -9,15 +9,18 @@ enum FrequentMessage {
     case proposal(ProtoVote, block: Data)
     case vote(ProtoVote)
     case transactions([Data])
+    case profileQuestion(Data)
+    case profileAnswer(Data)
 
     /// Nil for any other message, and for one that is not canonical: the general decoder says why.
     init?(_ bytes: Data) {
         let found = bytes.withUnsafeBytes { buffer -> FrequentMessage? in
             var reader = MessageReader(buffer)
-            let found =
+            let found: FrequentMessage? =
                 reader.message(1, FrequentMessage.proposal(in:))
                 ?? reader.message(2) { .vote(ProtoVote(&$0)) }
                 ?? reader.message(20, FrequentMessage.transactions(in:))
+                ?? FrequentMessage.profile(in: &reader)
             return reader.isComplete ? found : nil
         }
         guard let found else { return nil }
@@ -26,6 +29,13 @@ enum FrequentMessage {
 
     private static func proposal(in reader: inout MessageReader) -> FrequentMessage {
         .proposal(reader.message(1) { ProtoVote(&$0) } ?? ProtoVote(), block: reader.bytes(2))
+    }
+
+    private static func profile(in reader: inout MessageReader) -> FrequentMessage? {
+        let question: Data = reader.bytes(30)
+        guard question.isEmpty else { return .profileQuestion(question) }
+        let answer: Data = reader.bytes(31)
+        return answer.isEmpty ? nil : .profileAnswer(answer)
     }
 
     private static func transactions(in reader: inout MessageReader) -> FrequentMessage {

@@ -81,6 +81,8 @@ private struct FieldReader {
         case .proposal(let vote, let block): try proposal(vote, block)
         case .vote(let value): .vote(try vote(value))
         case .transactions(let list): try transactions(list)
+        case .profileQuestion(let bytes): .profileQuestion(bytes)
+        case .profileAnswer(let bytes): .profileAnswer(bytes)
         }
     }
 

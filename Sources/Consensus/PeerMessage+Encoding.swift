@@ -4,6 +4,12 @@ import SwiftProtobuf
 package import Wire
 
 extension PeerMessage {
+    private static func wrapping(_ bytes: Data, in field: UInt64) -> Data {
+        var writer: MessageWriter = MessageWriter(capacity: bytes.count + 8)
+        writer.message(field, encoded: bytes)
+        return Data(writer.bytes)
+    }
+
     /// The canonical encoding.
     package var bytes: Data {
         var message = ProtoPeerMessage()
@@ -35,8 +41,8 @@ extension PeerMessage {
                 message.blocks.finalization = ProtoFinalization(finalization)
             }
         case .cosign(let cosignature): message.cosign = ProtoCosign(cosignature)
-        case .profileQuestion(let bytes): message.fetchProfile = bytes
-        case .profileAnswer(let bytes): message.profile = bytes
+        case .profileQuestion(let bytes): return PeerMessage.wrapping(bytes, in: 30)
+        case .profileAnswer(let bytes): return PeerMessage.wrapping(bytes, in: 31)
         case .erasureQuestion(let bytes): message.fetchErasures = bytes
         case .documentRequest(let bytes): message.fetchDocument = bytes
         case .documentChunk(let bytes): message.documentChunk = bytes

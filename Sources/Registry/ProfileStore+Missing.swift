@@ -10,12 +10,10 @@ extension ProfileStore {
         try await reading { db in
             let statement = try db.makeStatement(
                 sql: """
-                    SELECT EXISTS (SELECT 1 FROM profile WHERE root = ?1)
-                    OR EXISTS (SELECT 1 FROM erased WHERE root = ?1)
+                    SELECT 1 FROM profile WHERE root = ?1
+                    UNION ALL SELECT 1 FROM erased WHERE root = ?1
                     """)
-            return try roots.filter { root in
-                try Bool.fetchOne(statement, arguments: [Data(root.bytes)]) != true
-            }
+            return try roots.filter { try statement.run(root: $0) == nil }
         }
     }
 }

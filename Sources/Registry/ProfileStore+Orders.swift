@@ -38,8 +38,9 @@ extension ProfileStore {
             let erased = try db.cachedStatement(
                 sql: "SELECT root, key, signature FROM erased WHERE root = ?")
             return try roots.map { root in
+                if let json = try profile.run(root: root) { return (json, nil) }
+                guard try erased.run(root: root) != nil else { return (nil, nil) }
                 let key: StatementArguments = [Data(root.bytes)]
-                if let json = try Data.fetchOne(profile, arguments: key) { return (json, nil) }
                 return (nil, try Row.fetchOne(erased, arguments: key).flatMap(ProfileStore.order))
             }
         }

@@ -13,91 +13,90 @@ extension ProfileStore {
         try await store([(json, root)]) == [true]
     }
 
-    /// The same of many profiles, with one sync for each 256.
+    /// The same of many profiles, in one commit. Roots are spread over the whole file, so only a
+    /// large commit writes fewer pages than profiles.
     package func store(_ profiles: [(json: Data, root: Digest)]) async throws -> [Bool] {
-        let mine = profiles.map { WaitingProfile(root: Data($0.root.bytes), json: $0.json) }
-        mine.forEach(waiting.add)
+        let mine: ProfileBatch = ProfileBatch(profiles)
+        waiting.add(mine)
         // Whoever is cancelled has taken nothing with it: the others write their own.
-        defer { mine.forEach(waiting.takeBack) }
+        defer { waiting.takeBack(mine) }
         try await mapping {
             try await queue.writeWithoutTransaction { db in
-                try db.explaining {
-                    for profile in mine { try ProfileStore.write(waiting, for: profile, in: db) }
-                }
+                try db.explaining { try ProfileStore.write(waiting, for: mine, in: db) }
             }
         }
-        return mine.map(\.isKept)
+        return mine.kept.withLock { $0 }
     }
 
     /// Writes all that wait, unless an earlier call has taken this one along.
     private static func write(
-        _ waiting: WaitingProfiles, for mine: WaitingProfile, in db: Database
+        _ waiting: WaitingProfiles, for mine: ProfileBatch, in db: Database
     ) throws {
-        let batch = waiting.takeAll(with: mine)
-        guard !batch.isEmpty else { return }
-        var kept: [Bool] = []
+        let batches: [ProfileBatch] = waiting.takeAll(with: mine)
+        guard !batches.isEmpty else { return }
+        var kept: [[Bool]] = []
         do {
             try db.inTransaction(.immediate) {
-                kept = try batch.map { try write($0, in: db) }
+                kept = try batches.map { try write($0, in: db) }
                 return .commit
             }
         } catch {
-            waiting.giveBack(batch, but: mine)
+            waiting.giveBack(batches, but: mine)
             throw error
         }
-        for (profile, isKept) in zip(batch, kept) { profile.wasWritten(isKept) }
+        for (batch, result) in zip(batches, kept) { batch.kept.withLock { $0 = result } }
     }
 
-    private static func write(_ profile: WaitingProfile, in db: Database) throws -> Bool {
-        let erased = try db.cachedStatement(
-            sql: "SELECT EXISTS (SELECT 1 FROM erased WHERE root = ?)")
-        guard try Bool.fetchOne(erased, arguments: [profile.root]) != true else { return false }
-        try db.cachedStatement(sql: "INSERT OR IGNORE INTO profile VALUES (?, ?)")
-            .execute(arguments: [profile.root, profile.json])
-        return true
+    private static func write(_ batch: ProfileBatch, in db: Database) throws -> [Bool] {
+        let insert: Statement = try db.cachedStatement(
+            sql: "INSERT OR IGNORE INTO profile VALUES (?, ?)")
+        let erased: Statement = try db.cachedStatement(sql: "SELECT 1 FROM erased WHERE root = ?")
+        return try batch.profiles.map { json, root in
+            guard try erased.run(root: root) == nil else { return false }
+            try insert.run(root: root, json: json)
+            return true
+        }
     }
 }
 
-/// A profile on its way to the disk.
-final class WaitingProfile: Sendable {
-    let root: Data
-    let json: Data
-    private let result = Mutex(false)
+/// One caller's profiles on their way to the disk.
+final class ProfileBatch: Sendable {
+    let profiles: [(json: Data, root: Digest)]
+    /// For each profile, once it is written.
+    let kept: Mutex<[Bool]> = Mutex([])
 
-    init(root: Data, json: Data) {
-        self.root = root
-        self.json = json
-    }
-
-    var isKept: Bool { result.withLock { $0 } }
-    func wasWritten(_ isKept: Bool) { result.withLock { $0 = isKept } }
+    init(_ profiles: [(json: Data, root: Digest)]) { self.profiles = profiles }
 }
 
 /// The profiles that nobody writes yet.
 final class WaitingProfiles: Sendable {
-    /// So many are written together: the next ones do not wait long.
-    private static let limit = 256
-    private let profiles = Mutex<[WaitingProfile]>([])
+    /// A commit takes no further batch beyond this many profiles, so that the next one starts soon.
+    private static let limit: Int = 5_000
+    private let batches: Mutex<[ProfileBatch]> = Mutex([])
 
-    func add(_ profile: WaitingProfile) { profiles.withLock { $0.append(profile) } }
+    func add(_ batch: ProfileBatch) { batches.withLock { $0.append(batch) } }
 
     /// One and those that came with it; none where it was written already.
-    func takeAll(with mine: WaitingProfile) -> [WaitingProfile] {
-        profiles.withLock { all in
-            guard let place = all.firstIndex(where: { $0 === mine }) else { return [] }
-            var taken = [all.remove(at: place)]
-            taken += all.prefix(WaitingProfiles.limit - 1)
+    func takeAll(with mine: ProfileBatch) -> [ProfileBatch] {
+        batches.withLock { all in
+            guard let index = all.firstIndex(where: { $0 === mine }) else { return [] }
+            var taken: [ProfileBatch] = [all.remove(at: index)]
+            var count: Int = mine.profiles.count
+            for batch in all where count < WaitingProfiles.limit {
+                taken.append(batch)
+                count += batch.profiles.count
+            }
             all.removeFirst(taken.count - 1)
             return taken
         }
     }
 
     /// After a failure each is written by whoever brought it, and hears why it cannot be.
-    func giveBack(_ batch: [WaitingProfile], but mine: WaitingProfile) {
-        profiles.withLock { $0 = batch.filter { $0 !== mine } + $0 }
+    func giveBack(_ taken: [ProfileBatch], but mine: ProfileBatch) {
+        batches.withLock { $0 = taken.filter { $0 !== mine } + $0 }
     }
 
-    func takeBack(_ profile: WaitingProfile) {
-        profiles.withLock { $0.removeAll { $0 === profile } }
+    func takeBack(_ batch: ProfileBatch) {
+        batches.withLock { $0.removeAll { $0 === batch } }
     }
 }

@@ -187,7 +187,8 @@ struct ProfileExchangeTests {
 
 extension ProfileExchange {
     fileprivate func answer(to root: Digest) async throws -> ProfileMessage {
-        try await answers(to: [root])[0]
+        let bytes = try #require(try await answers(to: [root])[0])
+        return try ProfileMessage(answer: bytes, to: root)
     }
 
     fileprivate func take(_ answer: ProfileMessage) async throws -> Outcome? {

@@ -5,7 +5,7 @@ package import Primitives
 extension NodeClient {
     package func putProfile(_ profile: Profile) async throws {
         let answer = try await send(
-            .put, memberURL + MemberResource.profiles, body: profile.json.canonicalBytes,
+            .put, memberURL + MemberResource.profiles, body: profile.bytes,
             type: "application/json")
         guard answer.status == 204 else { throw failure(answer, MemberResource.profiles) }
     }
@@ -13,7 +13,7 @@ extension NodeClient {
     /// Stores profiles in as few requests as the node takes.
     func putProfiles(_ profiles: [Profile]) async throws {
         // In the registry's order, so that each of its commits writes fewer pages.
-        let documents = profiles.map { (profile: $0, root: $0.root, json: $0.json.canonicalBytes) }
+        let documents = profiles.map { (profile: $0, root: $0.root, json: $0.bytes) }
             .sorted { $0.root < $1.root }
         let (head, tail) = (Array(#"{"profiles":["#.utf8), Array("]}".utf8))
         let batches = documents.batched(upTo: Profile.batchLimit).flatMap { documents in

@@ -19,6 +19,8 @@ package struct Profile: Equatable, Sendable {
             self.value = value
             self.salt = salt
         }
+
+        var json: CanonicalJSON { [.string(salt.hex), .string(name), .string(value)] }
     }
 
     package static let saltByteCount = 16
@@ -29,6 +31,10 @@ package struct Profile: Equatable, Sendable {
 
     /// Ascending by name, each name once.
     package let fields: [Field]
+    /// The hash that the chain commits to.
+    package let root: Digest
+    /// The canonical bytes of ``json``.
+    package let bytes: [UInt8]
 
     /// Nil when a name comes twice, a salt is not 16 bytes long or there are too many fields.
     package init?(fields: [Field]) {
@@ -38,32 +44,22 @@ package struct Profile: Equatable, Sendable {
             zip(sorted, sorted.dropFirst()).allSatisfy({ $0.name != $1.name })
         else { return nil }
         self.fields = sorted
-    }
-
-    /// What the chain commits to.
-    package var root: Digest {
-        LogTree.root(of: leafHashes)
+        let entries: [[UInt8]] = sorted.map(\.json.canonicalBytes)
+        root = LogTree.root(of: entries.map { LogHash.leaf($0) })
+        var text: [UInt8] = Array(#"{"fields":["#.utf8)
+        for entry in entries {
+            text += entry
+            text.append(UInt8(ascii: ","))
+        }
+        text.removeLast()
+        bytes = text + Array("]}".utf8)
     }
 
     /// One for each field.
-    package var leafHashes: [Digest] {
-        fields.map { field in
-            let entry: CanonicalJSON = [
-                .string(field.salt.hex), .string(field.name), .string(field.value),
-            ]
-            return LogHash.leaf(entry.canonicalBytes)
-        }
-    }
+    package var leafHashes: [Digest] { fields.map { LogHash.leaf($0.json.canonicalBytes) } }
 
     /// `{"fields": [[salt, name, value], …]}`
-    package var json: CanonicalJSON {
-        [
-            "fields": .array(
-                fields.map {
-                    [.string($0.salt.hex), .string($0.name), .string($0.value)]
-                })
-        ]
-    }
+    package var json: CanonicalJSON { ["fields": .array(fields.map(\.json))] }
 
     /// Nil unless the JSON is what ``json`` gives.
     package init?(parsing bytes: [UInt8]) {

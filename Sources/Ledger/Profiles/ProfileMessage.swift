@@ -31,9 +31,25 @@ package enum ProfileMessage: Equatable, Sendable {
     /// A question's canonical bytes, nil for an answer.
     package var questionBytes: Data? {
         guard case .fetch(let root) = self else { return nil }
-        var message = ProtoFetchProfile()
-        message.root = Data(root.bytes)
-        return message.canonicalBytes
+        var writer: MessageWriter = MessageWriter(capacity: 40)
+        writer.bytes(1, root.bytes)
+        return Data(writer.bytes)
+    }
+
+    /// The answer with a profile as a registry has stored it. The receiver checks it.
+    package static func answer(to root: Digest, json: Data) -> Data {
+        var writer: MessageWriter = MessageWriter(capacity: 40 + json.count)
+        writer.bytes(1, root.bytes)
+        writer.message(2, encoded: json)
+        return Data(writer.bytes)
+    }
+
+    /// The root that a message starts with, whatever follows it.
+    package static func root(in bytes: Data) -> Digest? {
+        bytes.withUnsafeBytes { bytes in
+            var reader: MessageReader = MessageReader(bytes)
+            return reader.content(1).flatMap { Digest(bytes: $0) }
+        }
     }
 
     /// An answer's canonical bytes, nil for a question.
@@ -42,7 +58,7 @@ package enum ProfileMessage: Equatable, Sendable {
         message.root = Data(root.bytes)
         switch self {
         case .fetch: return nil
-        case .profile(let profile): message.json = Data(profile.json.canonicalBytes)
+        case .profile(let profile): message.json = Data(profile.bytes)
         case .absent: message.absence = ProtoProfileAbsence()
         case .erased(let erasure): message.absence.erased = erasure.message
         }
@@ -53,9 +69,9 @@ package enum ProfileMessage: Equatable, Sendable {
     ///
     /// - Throws: ``ProfileMessageError``.
     package init(question bytes: Data) throws(ProfileMessageError) {
-        guard let message = try? ProtoFetchProfile(canonical: bytes, limit: 64),
-            let root = Digest(bytes: message.root)
-        else { throw .malformed }
+        guard let field = bytes.read({ $0.bytes(1) }), let root = Digest(bytes: field) else {
+            throw .malformed
+        }
         self = .fetch(root)
     }
 
@@ -75,7 +91,7 @@ package enum ProfileMessage: Equatable, Sendable {
         switch answer {
         case .json(let json):
             guard json.count <= Profile.byteLimit, let profile = Profile(parsing: Array(json)),
-                profile.json.canonicalBytes.elementsEqual(json)
+                Data(profile.bytes) == json
             else { throw .malformed }
             guard profile.root == root else { throw .otherRoot }
             self = .profile(profile)

@@ -83,7 +83,7 @@ package struct NodeGateway: LedgerGateway {
 
     package func storeProfiles(_ documents: [[UInt8]]) async throws {
         let parsed = documents.compactMap { Profile(parsing: $0) }
-            .map { (json: Data($0.json.canonicalBytes), root: $0.root) }
+            .map { (json: Data($0.bytes), root: $0.root) }
         let committed = try await read { access in
             try parsed.filter { try access.isCommitted($0.root) }
         }

@@ -39,7 +39,7 @@ final class ProfileAnswers: Sendable {
             // Without an answer the question goes to another authority.
             let answers = (try? await exchange.answers(to: questions.map(\.root))) ?? []
             for (question, answer) in zip(questions, answers) {
-                guard let bytes = answer.answerBytes else { continue }
+                guard let bytes = answer else { continue }
                 peering?.send(
                     PeerMessage.profileAnswer(bytes).bytes, to: question.peer, lane: .bulk)
             }

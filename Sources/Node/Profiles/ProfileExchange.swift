@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 package import Ledger
 package import Primitives
 package import Registry
@@ -40,16 +40,14 @@ package struct ProfileExchange: Sendable {
         case notTheOwner
     }
 
-    /// The answers to members' questions.
+    /// The encoded answers to members' questions.
     ///
     /// - Throws: ``Registry/RegistryError``.
-    package func answers(to roots: [Digest]) async throws -> [ProfileMessage] {
+    package func answers(to roots: [Digest]) async throws -> [Data?] {
         zip(roots, try await profiles.lookUp(roots)).map { root, found in
-            if let order = found.order { return .erased(ProfileErasure(order)) }
-            guard let profile = found.json.flatMap({ Profile(parsing: Array($0)) }),
-                profile.root == root
-            else { return .absent(root) }
-            return .profile(profile)
+            if let json = found.json { return ProfileMessage.answer(to: root, json: json) }
+            guard let order = found.order else { return ProfileMessage.absent(root).answerBytes }
+            return ProfileMessage.erased(ProfileErasure(order)).answerBytes
         }
     }
 
@@ -65,7 +63,7 @@ package struct ProfileExchange: Sendable {
             case .fetch, .absent: break
             case .profile(let profile):
                 outcomes[place] = .refused(.notCommitted)
-                received.append((place, Data(profile.json.canonicalBytes), profile.root))
+                received.append((place, Data(profile.bytes), profile.root))
             case .erased(let erasure): outcomes[place] = try await take(erasure)
             }
         }
