@@ -51,6 +51,7 @@ package struct ChainReplica: Sendable {
         package let execution: BlockExecution
         /// Changed leaves, ascending by key; nil values are deletions.
         package let changes: [(key: StateKey, value: Data?)]
+        let months: [MonthChange]
         package let tree: StateTreeOverlay
         package let frontier: LogFrontier
         package let logNodes: [LogNode]
@@ -63,7 +64,8 @@ package struct ChainReplica: Sendable {
             return Draft(
                 header: header, headerBytes: bytes,
                 hash: Digest.tagged(.header, Array(bytes)), subject: subject,
-                execution: execution, changes: changes, tree: tree, frontier: frontier,
+                execution: execution, changes: changes, months: months, tree: tree,
+                frontier: frontier,
                 logNodes: logNodes, nextAuthorities: nextAuthorities)
         }
 
@@ -72,7 +74,8 @@ package struct ChainReplica: Sendable {
             FinalBlock(
                 hash: hash, header: header, headerBytes: headerBytes,
                 finalization: finalization, transactions: execution.applied,
-                changes: changes, tree: tree, frontier: frontier, logNodes: logNodes,
+                changes: changes, months: months, tree: tree, frontier: frontier,
+                logNodes: logNodes,
                 nextAuthorities: nextAuthorities)
         }
     }
@@ -193,9 +196,9 @@ package struct ChainReplica: Sendable {
                 }
             }
         }
-        let changes = execution.state.changes
+        let stored: StoredChanges = try execution.storedChanges(since: tip.leaves)
         let overlay = try tree.update(
-            changes.map { change in
+            stored.leaves.map { change in
                 StateChange(
                     key: change.key.path,
                     valueHash: change.value.map { Digest.sha256($0) })
@@ -224,7 +227,8 @@ package struct ChainReplica: Sendable {
             header: header, headerBytes: headerBytes, hash: hash,
             subject: VoteSubject(
                 epoch: tip.authorities.epoch, view: view, parentView: tip.view, blockHash: hash),
-            execution: execution, changes: changes, tree: overlay, frontier: frontier,
+            execution: execution, changes: stored.leaves, months: stored.months, tree: overlay,
+            frontier: frontier,
             logNodes: logNodes, nextAuthorities: next)
     }
 

@@ -15,6 +15,7 @@ struct ExecutedBlock {
     let bytes: Data
     let applied: [AppliedTransaction]
     let changes: [(key: StateKey, value: Data?)]
+    let months: [MonthChange]
     let overlay: StateOverlay
     private(set) var tree: StateTreeOverlay
     let frontier: LogFrontier
@@ -31,6 +32,7 @@ struct ExecutedBlock {
         self.bytes = bytes
         applied = draft.execution.applied
         changes = draft.changes
+        months = draft.months
         overlay = draft.execution.state.rebased(on: EmptyState())
         tree = draft.tree
         frontier = draft.frontier
@@ -54,7 +56,7 @@ struct ExecutedBlock {
     func finalised(by finalization: ProtoFinalization) -> FinalBlock {
         FinalBlock(
             hash: hash, header: header, headerBytes: headerBytes, finalization: finalization,
-            transactions: applied, changes: changes, tree: tree, frontier: frontier,
+            transactions: applied, changes: changes, months: months, tree: tree, frontier: frontier,
             logNodes: logNodes, nextAuthorities: nextAuthorities)
     }
 }

@@ -68,3 +68,10 @@ struct MemoryState: StateReader {
         return low
     }
 }
+
+extension MemoryState {
+    /// The leaves with every grouped value under its own key. A damaged group stays as it is.
+    var ungrouped: [StateLeaf] {
+        leaves.flatMap { (try? $0.ungrouped()) ?? [$0] }.sorted { $0.key < $1.key }
+    }
+}

@@ -62,7 +62,7 @@ final class SimulatedDisk: FinalChain {
 
     // MARK: FinalChain
 
-    var leaves: any StateReader { state }
+    var leaves: any StateReader { GroupedState(over: state) }
 
     func bucket(_ place: Int) throws -> [UInt8] { buckets[place] ?? [] }
 

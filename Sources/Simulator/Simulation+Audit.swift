@@ -15,7 +15,8 @@ extension Simulation {
             auditor.examine(
                 nodes[index].disk.state.leaves.map { leaf in
                     Auditor.Leaf(key: leaf.key.bytes, path: leaf.key.path, value: leaf.value)
-                }, of: index)
+                }, ungrouped: nodes[index].disk.state.ungrouped.map { ($0.key.bytes, $0.value) },
+                of: index)
         }
         try replay()
         try verifyHeaders()
@@ -51,7 +52,8 @@ extension Simulation {
         for block in blocks {
             let (header, transactions) = try chain.decode(block.bytes)
             let read: (Int) throws -> [UInt8] = { [buckets] in buckets[$0] ?? [] }
-            let tip = chain.tip(on: ChainReplica.FinalState(leaves: state, bucket: read))
+            let tip = chain.tip(
+                on: ChainReplica.FinalState(leaves: GroupedState(over: state), bucket: read))
             let result = try chain.execute(
                 header: header, transactions: transactions, on: tip, bucket: read
             ).finalised(by: block.finalization)

@@ -77,7 +77,7 @@ extension FinalBlock {
         return FinalBlock(
             hash: Digest.tagged(.header, Array(bytes)), header: header, headerBytes: bytes,
             finalization: finalization, transactions: transactions ?? self.transactions,
-            changes: changes, tree: tree, frontier: frontier, logNodes: logNodes,
+            changes: changes, months: months, tree: tree, frontier: frontier, logNodes: logNodes,
             nextAuthorities: nextAuthorities)
     }
 }

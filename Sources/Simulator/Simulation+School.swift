@@ -50,7 +50,7 @@ extension Simulation {
     /// S13 to S23, whenever a block is new.
     func examineMarket(_ index: Int) {
         guard scenario.sells, auditor.height(of: index) == auditor.greatestHeight else { return }
-        var leaves = nodes[index].disk.state.leaves
+        var leaves = nodes[index].disk.state.ungrouped
         scenario.defect?.change(&leaves)
         auditor.examineMarket(leaves.map { ($0.key.bytes, $0.value) }, of: index)
     }

@@ -38,7 +38,8 @@ struct MemoryChain {
     }
 
     var state: ChainReplica.FinalState {
-        ChainReplica.FinalState(leaves: leaves, bucket: { [buckets] in buckets[$0] ?? [] })
+        ChainReplica.FinalState(
+            leaves: GroupedState(over: leaves), bucket: { [buckets] in buckets[$0] ?? [] })
     }
 
     /// Writes a final block and moves on to it.

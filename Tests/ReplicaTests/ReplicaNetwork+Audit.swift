@@ -60,8 +60,14 @@ extension ReplicaNetwork {
             }
             parent = ChainHead(after: block)
         }
-        let oracle = LedgerOracle(
-            leaves: disk.state.values.filter { !$0.value.isEmpty }, history: disk.history)
+        var leaves: [StateKey: Data] = [:]
+        for (key, value) in disk.state.values where !value.isEmpty {
+            guard let values = try? StateLeaf(key: key, value: value).ungrouped() else {
+                return faults + ["a damaged group"]
+            }
+            for leaf in values { leaves[leaf.key] = leaf.value }
+        }
+        let oracle = LedgerOracle(leaves: leaves, history: disk.history)
         return faults + oracle.audit()
     }
 }

@@ -13,6 +13,8 @@ package struct FinalBlock: Sendable {
     package let transactions: [AppliedTransaction]
     /// Changed leaves, ascending by key; nil values are deletions.
     package let changes: [(key: StateKey, value: Data?)]
+    /// Changed months of devices, wherever they are stored.
+    package let months: [MonthChange]
     /// Changed buckets of the state tree, at the tree's depth.
     package let tree: StateTreeOverlay
     /// The log's edge after the block.
@@ -25,7 +27,7 @@ package struct FinalBlock: Sendable {
     package init(
         hash: Digest, header: ProtoHeader, headerBytes: Data, finalization: ProtoFinalization,
         transactions: [AppliedTransaction], changes: [(key: StateKey, value: Data?)],
-        tree: StateTreeOverlay, frontier: LogFrontier, logNodes: [LogNode],
+        months: [MonthChange], tree: StateTreeOverlay, frontier: LogFrontier, logNodes: [LogNode],
         nextAuthorities: AuthoritySet? = nil
     ) {
         self.hash = hash
@@ -34,6 +36,7 @@ package struct FinalBlock: Sendable {
         self.finalization = finalization
         self.transactions = transactions
         self.changes = changes
+        self.months = months
         self.tree = tree
         self.frontier = frontier
         self.logNodes = logNodes

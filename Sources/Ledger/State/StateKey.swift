@@ -57,7 +57,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case openProposal = 59
     case rate = 60
     case suspensionPause = 61
-    // Others up to 63 by later rules.
+    case monthGroup = 62
+    case baselineGroup = 63
 
     /// The name in a leaf's path.
     package var name: String {
@@ -116,6 +117,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .proposal: "proposal"
         case .openProposal: "open-proposal"
         case .suspensionPause: "suspension-pause"
+        case .monthGroup: "month-group"
+        case .baselineGroup: "baseline-group"
         }
     }
 
@@ -123,7 +126,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     package var wordCount: Int {
         switch self {
         case .counters, .supply: 0
-        case .rate: 1
+        case .rate, .baselineGroup: 1
+        case .monthGroup: 2
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
             .verification, .offer, .balance, .document, .sale, .recovery, .recall, .inspection,
@@ -161,10 +165,11 @@ package struct StateKey: Hashable, Comparable, Sendable {
 
     /// Words that the kind does not use are zero in every key of it.
     package func hash(into hasher: inout Hasher) {
-        withUnsafeBytes(of: (UInt64(kind.rawValue), word0, word1, word2, word3)) { words in
-            hasher.combine(
-                bytes: UnsafeRawBufferPointer(rebasing: words[..<(8 + 8 * kind.wordCount)]))
-        }
+        hasher.combine(word0 ^ UInt64(kind.rawValue) << 56)
+        hasher.combine(word1)
+        guard word2 | word3 != 0 else { return }
+        hasher.combine(word2)
+        hasher.combine(word3)
     }
 
     package static func < (left: StateKey, right: StateKey) -> Bool {

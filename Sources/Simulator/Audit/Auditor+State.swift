@@ -19,7 +19,7 @@ extension Auditor {
         for reason in owed.values.sorted() { report("S1", reason) }
     }
 
-    mutating func examine(_ leaves: [Leaf], of node: Int) {
+    mutating func examine(_ leaves: [Leaf], ungrouped: [Entry], of node: Int) {
         let height = nodes[node].height
         guard height > 0, chain.indices.contains(Int(height) - 1) else { return }
         let pairs = leaves.map { (path: $0.path, hash: Digest.sha256(Array($0.value))) }
@@ -28,7 +28,7 @@ extension Auditor {
         if !chain[Int(height) - 1].stateRoot.elementsEqual(root.bytes) {
             report("S7", "node \(node) has another state than block \(height) names")
         }
-        examineEnergy(leaves, node, isWhole: height == greatestHeight)
+        examineEnergy(ungrouped, node, isWhole: height == greatestHeight)
         examineReservations(leaves, node)
     }
 
@@ -70,7 +70,7 @@ extension Auditor {
     }
 
     /// S8: issued energy is in lots and an open remainder, and all of it comes from reads.
-    private mutating func examineEnergy(_ leaves: [Leaf], _ node: Int, isWhole: Bool) {
+    private mutating func examineEnergy(_ leaves: [Entry], _ node: Int, isWhole: Bool) {
         var issued: UInt64 = 0
         let attested = Set(
             leaves.filter { leaf in

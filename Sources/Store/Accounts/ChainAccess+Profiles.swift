@@ -1,5 +1,4 @@
 import Foundation
-import GRDB
 import Ledger
 package import Primitives
 import Wire
@@ -44,9 +43,8 @@ extension ChainAccess {
     }
 
     package func owner(ofProfile root: Digest) throws -> AccountID? {
-        try Int64.fetchOne(
-            db.cachedStatement(sql: "SELECT account FROM profile_root WHERE root = ?"),
-            arguments: [Data(root.bytes)]
-        ).map { AccountID(unsigned($0)) }
+        let statement: DirectStatement = try direct(.profileOwner)
+        root.withBytes { statement.bind(1, $0) }
+        return try statement.first { AccountID($0.number(0)) }
     }
 }

@@ -11,14 +11,14 @@ extension ChainAccess {
     package func deviceRecord(_ id: DeviceID, at time: Timestamp) throws -> DeviceRecord? {
         guard let (effective, value) = try device(id, at: time) ?? lastRevision(of: id)
         else { return nil }
-        let statement = try db.cachedStatement(
-            sql: "SELECT wh, reads FROM device_total WHERE device = ?")
-        statement.setUncheckedArguments([id.sql])
-        let row = try Row.fetchOne(statement)
+        let statement: DirectStatement = try direct(.deviceTotal)
+        statement.bind(1, id.rawValue)
+        let total: (wh: UInt64, reads: UInt64)? = try statement.first {
+            ($0.number(0), $0.number(1))
+        }
         return DeviceRecord(
             id: id, effective: Timestamp(effective), value: value,
-            energy: WattHours(row.map { unsigned($0[0]) } ?? 0),
-            readCount: row.map { unsigned($0[1]) } ?? 0,
+            energy: WattHours(total?.wh ?? 0), readCount: total?.reads ?? 0,
             meterClaimedUntil: try meterClaimedUntil(id, value, effective: effective))
     }
 

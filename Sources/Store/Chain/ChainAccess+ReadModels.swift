@@ -27,14 +27,16 @@ extension ChainAccess {
         try indexLapses(of: block)
         try indexLots(of: block, &accountTotals)
         try updateLists(block, &accountTotals)
+        var owned: RowInserts = RowInserts(.accountDevice, self)
         for (key, value) in block.changes {
             switch key.kind {
-            case .device: try indexDevice(key, value)
+            case .device: try indexDevice(key, value, &owned)
             case .account: try indexProfile(of: key, value)
             case .series: try countSeries(key, value, &totals)
             default: break
             }
         }
+        try owned.finish()
         totals.add("transactions", UInt64(block.transactions.count))
         let add = try direct(.addTotal)
         for (name, amount) in totals.values.sorted(by: { $0.key < $1.key }) {
@@ -64,44 +66,40 @@ extension ChainAccess {
     private func recordReads(
         of applied: AppliedTransaction, totals: inout TotalChanges
     ) throws {
-        var devices: [DeviceID: (wh: UInt64, reads: UInt64)] = [:]
-        var rows = RowInserts(try direct(.insertRead), try direct(.insertReads))
-        let insertPeriod = try direct(.insertReadPeriod)
-        var latest: (device: UInt64, period: UInt64) = (0, 0)
-        var count: UInt64 = 0
-        for (row, window) in applied.windows.enumerated() {
-            // A baseline has no window, and so nothing that a query could ask for.
-            guard window.start < window.end else { continue }
+        var rows: RowInserts = RowInserts(.read, self)
+        var periods: RowInserts = RowInserts(.readPeriod, self)
+        var sums: [DeviceSum] = []
+        var latestPeriod: UInt64?
+        // A baseline has no window, and so nothing that a query could ask for.
+        for (row, window) in applied.windows.enumerated() where window.start < window.end {
+            let period: UInt64 = window.start.rawValue / ReadTable.periodSeconds
             try rows.add([
-                window.device.rawValue, window.start.rawValue, window.end.rawValue,
+                period, window.device.rawValue, window.start.rawValue, window.end.rawValue,
                 window.energy.rawValue, UInt64(window.kind.rawValue), applied.index.rawValue,
                 UInt64(row),
             ])
-            let place = (window.device.rawValue, window.start.rawValue / ReadTable.periodSeconds)
-            if place != latest {
-                latest = place
-                insertPeriod.bind(1, latest.device)
-                insertPeriod.bind(2, latest.period)
-                try insertPeriod.run()
+            if sums.last?.key != window.device {
+                sums.append((window.device, (0, 0)))
+                latestPeriod = nil
             }
-            let sum = devices[window.device] ?? (0, 0)
-            devices[window.device] = (sum.wh + window.energy.rawValue, sum.reads + 1)
-            count += 1
+            if period != latestPeriod { try periods.add([window.device.rawValue, period]) }
+            latestPeriod = period
+            sums[sums.count - 1].value.wh += window.energy.rawValue
+            sums[sums.count - 1].value.reads += 1
         }
         try rows.finish()
-        totals.add("reads", count)
-        try add(devices)
+        try periods.finish()
+        totals.add("reads", sums.reduce(0) { $0 + $1.value.reads })
+        try add(sums)
     }
 
+    typealias DeviceSum = (key: DeviceID, value: (wh: UInt64, reads: UInt64))
+
     /// Differences wrap, sums do not.
-    func add(_ devices: [DeviceID: (wh: UInt64, reads: UInt64)]) throws {
-        let statement = try direct(.addDeviceTotal)
-        for (device, sum) in devices.sorted(by: { $0.key < $1.key }) {
-            statement.bind(1, device.rawValue)
-            statement.bind(2, sum.wh)
-            statement.bind(3, sum.reads)
-            try statement.run()
-        }
+    func add(_ sums: some Sequence<DeviceSum>) throws {
+        var rows: RowInserts = RowInserts(.deviceTotal, self)
+        for (device, sum) in sums { try rows.add([device.rawValue, sum.wh, sum.reads]) }
+        try rows.finish()
     }
 
     private func recordPlacements(
@@ -109,7 +107,7 @@ extension ChainAccess {
     ) throws {
         let reads = applied.transaction.reads
         guard !applied.placements.isEmpty else { return }
-        var rows = RowInserts(try direct(.insertPlacement), try direct(.insertPlacements))
+        var rows = RowInserts(.placement, self)
         var issued: UInt64 = 0
         for placement in applied.firstPlacements {
             guard reads.indices.contains(Int(placement.readIndex)) else { continue }
@@ -138,12 +136,10 @@ extension ChainAccess {
         return accounts
     }
 
-    private func indexDevice(_ key: StateKey, _ value: Data?) throws {
+    private func indexDevice(_ key: StateKey, _ value: Data?, _ owned: inout RowInserts) throws {
         guard let value else { return }
         let device = try decode(ProtoDeviceValue.self, value, key)
-        try run(
-            "INSERT OR IGNORE INTO account_device VALUES (?, ?)",
-            [Int64(bitPattern: device.owner), Int64(bitPattern: key.word0)])
+        try owned.add([device.owner, key.word0])
         try index(device.details.profileRoot, of: device.owner)
     }
 
@@ -156,11 +152,22 @@ extension ChainAccess {
     /// The first account that commits to a root keeps it: roots are public, and whoever repeats
     /// another's must not gain the rights of its owner.
     private func index(_ root: Data, of account: UInt64) throws {
-        guard !root.isEmpty else { return }
-        try run(
-            """
-            INSERT INTO profile_root SELECT ?1, ?2
-            WHERE NOT EXISTS (SELECT 1 FROM profile_root WHERE root = ?1)
-            """, [root, Int64(bitPattern: account)])
+        guard let digest = Digest(bytes: root), try !isCommitted(digest) else { return }
+        let insert: DirectStatement = try direct(.addProfileRoot)
+        insert.bind(1, root)
+        insert.bind(2, account)
+        try insert.run()
+    }
+}
+
+extension FinalBlock {
+    /// Devices from this number on did not exist before the block.
+    var firstNewDevice: UInt64 {
+        for applied in transactions {
+            for case .devicesRegistered(let event)? in applied.receipt.events.lazy.map(\.event) {
+                return event.first
+            }
+        }
+        return .max
     }
 }

@@ -40,6 +40,7 @@ extension ChainAccess {
         try updateReadModels(block, &accountTotals)
         try write(block.changes)
         try accountTotals.finish(block)
+        try recordSources(of: block)
         try indexRetirements(in: block.changes)
         try indexDoubles(of: block)
         try indexSuspendedRuns(of: block)
@@ -49,9 +50,10 @@ extension ChainAccess {
     }
 
     func write(_ changes: [(key: StateKey, value: Data?)]) throws {
-        let set = try direct(.setLeaf)
-        let remove = try direct(.removeLeaf)
+        state.invalidate()
         for (key, value) in changes {
+            let set: DirectStatement = try direct(key.isGroup ? .setGroup : .setLeaf)
+            let remove: DirectStatement = try direct(key.isGroup ? .removeGroup : .removeLeaf)
             try key.withBytes { key in
                 guard let value else {
                     remove.lend(1, key)

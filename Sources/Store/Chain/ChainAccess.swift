@@ -10,6 +10,7 @@ import Wire
 package struct ChainAccess: StateReader {
     let db: Database
     let direct: DirectStatements
+    let state: GroupedState
     /// Is told what blocks change in the state tree; nil where none are written.
     let follower: ProofTree?
 
@@ -20,83 +21,61 @@ package struct ChainAccess: StateReader {
         self.db = db
         self.follower = follower
         direct = DirectStatements(db, for: use)
+        state = GroupedState(over: StoredLeaves(direct: direct))
     }
 
     // MARK: State
 
-    package func value(for key: StateKey) throws -> Data? {
-        let statement = try direct(.stateValue)
-        return try key.withBytes { key in
-            statement.lend(1, key)
-            return try statement.first { $0.data(0) }
-        }
-    }
+    var stored: StoredLeaves { StoredLeaves(direct: direct) }
+
+    package func value(for key: StateKey) throws -> Data? { try state.value(for: key) }
 
     package func last(atOrBefore key: StateKey, downTo lowest: StateKey) throws -> StateLeaf? {
-        try leaf(.lastLeaf, lowest, key)
-    }
-
-    /// Gives the value of that leaf to `body`, where it lies.
-    func withLast<Value>(
-        atOrBefore key: StateKey, downTo lowest: StateKey,
-        _ body: (UnsafeRawBufferPointer) -> Value
-    ) throws -> Value? {
-        try row(.lastLeaf, lowest, key) { body($0.bytes(1)) }
+        try state.last(atOrBefore: key, downTo: lowest)
     }
 
     package func first(atOrAfter key: StateKey, upTo highest: StateKey) throws -> StateLeaf? {
-        try leaf(.firstLeaf, key, highest)
+        try state.first(atOrAfter: key, upTo: highest)
     }
 
-    private func leaf(
-        _ sql: DirectSQL, _ low: StateKey, _ high: StateKey
-    ) throws -> StateLeaf? {
-        try row(sql, low, high) { try leaf($0) }
-    }
-
-    private func row<Value>(
-        _ sql: DirectSQL, _ low: StateKey, _ high: StateKey, _ body: (DirectRow) throws -> Value
-    ) throws -> Value? {
-        let statement = try direct(sql)
-        return try low.withBytes { low in
-            try high.withBytes { high in
-                statement.lend(1, low)
-                statement.lend(2, high)
-                return try statement.first(body)
-            }
-        }
-    }
-
-    private func leaf(_ row: DirectRow) throws -> StateLeaf {
-        guard let key = StateKey(bytes: row.bytes(0)) else {
-            throw StoreError.damaged("state key")
-        }
-        return StateLeaf(key: key, value: row.data(1))
-    }
-
-    /// Leaves of one kind in ascending order.
+    /// Leaves of one kind in ascending order. Grouped values are found only within one device.
     package func leaves(
         from low: StateKey, upTo high: StateKey, limit: Int, descending: Bool = false
     ) throws -> [StateLeaf] {
-        let statement = try direct(descending ? .leavesDown : .leavesUp)
-        low.withBytes { statement.bind(1, $0) }
-        high.withBytes { statement.bind(2, $0) }
-        statement.bind(3, Int64(limit))
-        var leaves: [StateLeaf] = []
-        try statement.all { leaves.append(try leaf($0)) }
-        return leaves
+        guard low.kind.groupKind != nil, low.word0 == high.word0 else {
+            return try stored.leaves(from: low, upTo: high, limit: limit, descending: descending)
+        }
+        if descending { return try state.values(from: high, downTo: low, limit: limit) }
+        return try state.values(from: high, downTo: low, limit: .max).suffix(limit).reversed()
     }
 
     package func recordedWindow(
         of device: DeviceID, from start: Timestamp
     ) throws -> RecordedWindow? {
-        let statement = try direct(.recordedRead)
-        statement.bind(1, device.rawValue)
-        statement.bind(2, start.rawValue)
-        return try statement.first { row in
-            RecordedWindow(
-                end: Timestamp(row.number(0)), energy: WattHours(row.number(1)),
-                entry: LogIndex(row.number(2)))
+        try stored.recordedWindow(of: device, from: start)
+    }
+
+    /// Visits every value of a kind: first those with their own leaves, then the grouped ones.
+    func forEachLeaf(of kind: StateKind, _ body: (StateKey, Data) throws -> Void) throws {
+        try forEachRow(of: kind, in: "state", body)
+        guard let groups = kind.groupKind else { return }
+        try forEachRow(of: groups, in: "state_group") { key, value in
+            for leaf in try StateLeaf(key: key, value: value).ungrouped() {
+                try body(leaf.key, leaf.value)
+            }
+        }
+    }
+
+    private func forEachRow(
+        of kind: StateKind, in table: String, _ body: (StateKey, Data) throws -> Void
+    ) throws {
+        let rows: RowCursor = try Row.fetchCursor(
+            db, sql: "SELECT key, value FROM \(table) WHERE key BETWEEN ? AND ?",
+            arguments: [Data(StateKey(kind).bytes), Data(StateKey(kind, .max, .max, .max).bytes)])
+        while let row = try rows.next() {
+            let bytes: Data = row[0]
+            guard let key = StateKey(bytes: bytes) else { throw StoreError.damaged("state key") }
+            try body(key, row[1])
         }
     }
 

@@ -13,8 +13,9 @@ enum ChainSchema {
             db in
             for statement in second { try db.execute(sql: statement) }
         }
-        // Newer than those that follow, but they use today's queries of readings.
+        // Newer than those that follow, but they use today's queries.
         migrator.registerMigration("readings by period", migrate: ReadTable.migrate)
+        migrator.registerMigration("groups") { try $0.execute(sql: StoredLeaves.groupTable) }
         migrator.registerMigration("totals by status") { db in
             try sumSeries(ChainAccess(db), [.active, .redeemed, .retired])
         }
@@ -203,7 +204,7 @@ enum ChainSchema {
 
     /// Tables that are a function of the blocks alone, in the order in which they are compared.
     static let derived =
-        ["state", "bucket", "log_tile", "entry", "block", "transition"] + readModels
+        ["state", "state_group", "bucket", "log_tile", "entry", "block", "transition"] + readModels
 
     /// Read models: what queries need beyond chain, log and state.
     static let readModels = [

@@ -58,17 +58,14 @@ final class DirectStatements {
 /// What runs directly.
 enum DirectSQL: Int, CaseIterable {
     case stateValue, lastLeaf, firstLeaf, leavesUp, leavesDown, setLeaf, removeLeaf
+    case groupValue, lastGroup, groupsUp, groupsDown, setGroup, removeGroup
     case bucket, setBucket, removeBucket, bucketRoots
     case entryIndex, entries, insertEntry, recordedRead
-    case insertRead, insertReads, insertReadPeriod, insertPlacement, insertPlacements
     case insertBlock, tile, setTile, lineageEntry
-    case insertAccountEntry, addDeviceTotal, addTotal
+    case insertAccountEntry, deviceTotal, addTotal
     case addOwned, takeOwned, forgetOwned, addInStatus, takeInStatus, forgetInStatus
-    case addAccountSum, forgetAccountSum, accountSums, deviceSummary, setDeviceSummary
-
-    private static let oneRead = "INSERT INTO read VALUES \(ReadTable.values(ofRows: 1))"
-    private static let manyReads =
-        "INSERT OR FAIL INTO read VALUES \(ReadTable.values(ofRows: RowInserts.rowsAtOnce))"
+    case addAccountSum, forgetAccountSum, accountSums, deviceSummaries
+    case profileOwner, addProfileRoot
 
     var text: String {
         switch self {
@@ -99,19 +96,12 @@ enum DirectSQL: Int, CaseIterable {
             INSERT INTO total VALUES (?1, ?2)
             ON CONFLICT (name) DO UPDATE SET value = value + excluded.value
             """
-        case .insertRead: DirectSQL.oneRead
-        case .insertReads: DirectSQL.manyReads
-        case .insertReadPeriod: "INSERT OR IGNORE INTO read_period VALUES (?1, ?2)"
         case .recordedRead: "SELECT end, wh, entry FROM read WHERE \(ReadTable.key)"
         case .bucketRoots: "SELECT place, root, length(entries) FROM bucket ORDER BY place"
-        case .insertPlacement: "INSERT INTO placement VALUES \(RowInserts.row)"
-        case .insertPlacements: "INSERT OR FAIL INTO placement VALUES \(RowInserts.rows)"
         case .insertAccountEntry: "INSERT OR IGNORE INTO account_entry VALUES (?1, ?2)"
-        case .addDeviceTotal:
-            """
-            INSERT INTO device_total VALUES (?1, ?2, ?3) ON CONFLICT (device) DO UPDATE
-            SET wh = wh + excluded.wh, reads = reads + excluded.reads
-            """
+        case .deviceTotal: "SELECT wh, reads FROM device_total WHERE device = ?1"
+        case .profileOwner: "SELECT account FROM profile_root WHERE root = ?1"
+        case .addProfileRoot: "INSERT INTO profile_root VALUES (?1, ?2)"
         case .addOwned:
             """
             INSERT INTO lot_owner VALUES (?1, ?2, ?3, ?4, ?5, ?6)
@@ -144,9 +134,21 @@ enum DirectSQL: Int, CaseIterable {
             SELECT key, value FROM account_sum
             WHERE account = ?1 AND topic = ?2 AND key >= ?3 AND key < ?4 ORDER BY key
             """
-        case .deviceSummary: "SELECT * FROM device_summary WHERE device = ?1"
-        case .setDeviceSummary:
-            "INSERT OR REPLACE INTO device_summary VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+        case .deviceSummaries: "SELECT * FROM device_summary WHERE device BETWEEN ?1 AND ?2"
+        default: groupText
+        }
+    }
+
+    private var groupText: String {
+        let range: String = "SELECT key, value FROM state_group WHERE key BETWEEN ?1 AND ?2"
+        return switch self {
+        case .groupValue: "SELECT value FROM state_group WHERE key = ?1"
+        case .lastGroup: range + " ORDER BY key DESC LIMIT 1"
+        case .groupsUp: range + " ORDER BY key LIMIT ?3"
+        case .groupsDown: range + " ORDER BY key DESC LIMIT ?3"
+        case .setGroup:
+            "INSERT INTO state_group VALUES (?1, ?2) ON CONFLICT DO UPDATE SET value = ?2"
+        case .removeGroup: "DELETE FROM state_group WHERE key = ?1"
         default: ""
         }
     }

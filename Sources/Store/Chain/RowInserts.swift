@@ -1,34 +1,64 @@
-/// Inserts rows of seven numbers, many with each statement: SQLite then goes on where the row
-/// before went, and a row costs two thirds.
-///
-/// Such statements say `OR FAIL`. A failure undoes the whole block anyway, so SQLite need not copy
-/// each page that one of them changes.
+import GRDB
+
+/// Inserts rows of numbers, many with each statement: SQLite then continues where the row before
+/// went, and a row costs about half.
 struct RowInserts {
-    static let row = "(?, ?, ?, ?, ?, ?, ?)"
-    static let rows = Array(repeating: row, count: rowsAtOnce).joined(separator: ", ")
-    private static let columns = 7
-    static let rowsAtOnce = 25
+    /// The SQL for one table.
+    ///
+    /// No statement says `OR ABORT`. A failure undoes the whole block anyway, so SQLite need not
+    /// copy each page that one of them changes.
+    struct Table {
+        static let read: Table = Table("FAIL INTO read", columns: 8)
+        static let readPeriod: Table = Table("IGNORE INTO read_period", columns: 2)
+        static let placement: Table = Table("FAIL INTO placement", columns: 7)
+        static let posting: Table = Table("IGNORE INTO posting", columns: 3)
+        static let accountDevice: Table = Table("IGNORE INTO account_device", columns: 2)
+        static let deviceSummary: Table = Table("REPLACE INTO device_summary", columns: 10)
+        /// Adds to the totals. Differences wrap, sums do not.
+        static let deviceTotal: Table = Table(
+            "FAIL INTO device_total", columns: 3,
+            "ON CONFLICT DO UPDATE SET wh = wh + excluded.wh, reads = reads + excluded.reads")
 
-    private let one: DirectStatement
-    private let many: DirectStatement
-    private var waiting: [UInt64] = []
+        fileprivate let columns: Int
+        fileprivate let one: String
+        fileprivate let many: String
 
-    init(_ one: DirectStatement, _ many: DirectStatement) {
-        (self.one, self.many) = (one, many)
-        waiting.reserveCapacity(RowInserts.columns * RowInserts.rowsAtOnce)
+        private init(_ target: String, columns: Int, _ clause: String = "") {
+            let row: String = "(\(databaseQuestionMarks(count: columns)))"
+            let rows: String = Array(repeating: row, count: rowsAtOnce).joined(separator: ",")
+            self.columns = columns
+            one = "INSERT OR \(target) VALUES \(row) \(clause)"
+            many = "INSERT OR \(target) VALUES \(rows) \(clause)"
+        }
     }
 
-    mutating func add(_ row: InlineArray<7, UInt64>) throws {
+    private static let rowsAtOnce: Int = 50
+
+    private let table: Table
+    private let db: Database
+    private var many: DirectStatement?
+    private var waiting: [UInt64] = []
+
+    init(_ table: Table, _ access: ChainAccess) {
+        self.table = table
+        db = access.db
+    }
+
+    mutating func add<let count: Int>(_ row: InlineArray<count, UInt64>) throws {
         for column in row.indices { waiting.append(row[column]) }
-        guard waiting.count == RowInserts.columns * RowInserts.rowsAtOnce else { return }
-        try run(many, waiting[...])
+        guard waiting.count == table.columns * Self.rowsAtOnce else { return }
+        let statement: DirectStatement = try many ?? db.direct(table.many)
+        many = statement
+        try run(statement, waiting[...])
         waiting.removeAll(keepingCapacity: true)
     }
 
-    /// Inserts those that are left.
+    /// Inserts the rows that are left.
     mutating func finish() throws {
-        for start in stride(from: 0, to: waiting.count, by: RowInserts.columns) {
-            try run(one, waiting[start..<start + RowInserts.columns])
+        guard !waiting.isEmpty else { return }
+        let statement: DirectStatement = try db.direct(table.one)
+        for start in stride(from: 0, to: waiting.count, by: table.columns) {
+            try run(statement, waiting[start..<start + table.columns])
         }
         waiting.removeAll()
     }

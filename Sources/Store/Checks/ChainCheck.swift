@@ -95,8 +95,7 @@ extension ChainAccess {
 
     fileprivate func checkLeaves(after last: Data) throws -> Data? {
         let count = try bucketCount()
-        let statement = try db.cachedStatement(
-            sql: "SELECT key, value FROM state WHERE key > ? ORDER BY key LIMIT ?")
+        let statement = try db.cachedStatement(sql: StoredLeaves.after + " LIMIT ?2")
         let rows = try Row.fetchAll(statement, arguments: [last, ChainCheck.rows])
         for row in rows {
             let (bytes, value): (Data, Data) = (row[0], row[1])
@@ -118,7 +117,8 @@ extension ChainAccess {
 
     /// A leaf that is nowhere is not found by looking at leaves.
     fileprivate func checkLeafCount(next: ChainCheck.Place) throws -> ChainCheck.Place {
-        let leaves = try Int.fetchOne(db, sql: "SELECT count(*) FROM state")
+        let leaves = try Int.fetchOne(
+            db, sql: "SELECT (SELECT count(*) FROM state) + (SELECT count(*) FROM state_group)")
         let size = StateBucket.entrySize
         let known = try Int.fetchOne(
             db, sql: "SELECT ifnull(sum(length(entries) / \(size)), 0) FROM bucket")

@@ -34,10 +34,18 @@ extension ChainAccess {
     func indexDoubles(of block: FinalBlock) throws {
         var due: Set<Suspect> = []
         var withdrawn: [DRECRange] = []
+        let firstNew: UInt64 = block.firstNewDevice
         for (key, value) in block.changes {
             switch key.kind {
             case .certificate: try noteCertificate(key, value, &due)
-            case .device: try noteMeters(of: key.word0, &due)
+            case .device:
+                // A new device without a meter shares none, and was never a suspect.
+                if key.word0 >= firstNew, let value,
+                    try decode(ProtoDeviceValue.self, value, key).details.meterHash.isEmpty
+                {
+                    continue
+                }
+                try noteMeters(of: key.word0, &due)
             case .programme:
                 for run in try runsOfAnotherRegistry(than: key.word0) {
                     try noteCertificate(run, try self.value(for: run), &due)

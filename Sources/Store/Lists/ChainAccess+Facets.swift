@@ -7,14 +7,15 @@ import Wire
 
 /// What leaves of the state are found by and summed up by: a function of the leaves alone.
 private struct Indexed {
-    var postings: Set<Posting> = []
+    /// May have a posting twice.
+    var postings: [Posting] = []
     var sums: [TallyKey: UInt64] = [:]
 
     /// What an item is found by, as its list describes it.
     mutating func post<Item: NumberedItem>(_ item: Item) {
         for filter in Item.list.filters where filter.facet.rawValue > 0 {
             for value in filter.values?(item) ?? [] {
-                postings.insert(Posting(filter.facet, value.posting, item.position))
+                postings.append(Posting(filter.facet, value.posting, item.position))
             }
         }
     }
@@ -64,7 +65,7 @@ private struct Revisions {
                 DeviceRecord(
                     id: DeviceID(device), effective: Timestamp(effective), value: value,
                     energy: .zero, readCount: 0))
-            indexed.postings.formUnion(Posting.lookups(of: value, device))
+            indexed.postings.append(contentsOf: Posting.lookups(of: value, device))
         }
         if let last = values.max(by: { $0.key < $1.key })?.value.details {
             indexed.count(.devicesByKind, UInt64(last.kind.rawValue), 1)
@@ -92,6 +93,11 @@ struct FacetIndex {
     private var owners: [UInt64: UInt64] = [:]
     var tallies = TallyChanges()
 
+    /// Devices from this number on have no earlier revisions.
+    var firstNewDevice: UInt64 = .max
+    /// The postings of new devices, which are inserted together in the table's order.
+    private var newPostings: [Posting] = []
+
     init(_ access: ChainAccess) { self.access = access }
 
     /// Takes a changed leaf; they come in ascending order.
@@ -117,14 +123,15 @@ struct FacetIndex {
     /// Writes what is known when all leaves were there.
     mutating func finish() throws {
         try finishDevice()
+        try insertNewPostings()
         try tallies.write(to: access)
     }
 
     private mutating func replace(_ old: Indexed, by new: Indexed) throws {
-        for posting in old.postings.subtracting(new.postings) {
+        for posting in Set(old.postings).subtracting(new.postings) {
             try access.run(.removePosting, posting)
         }
-        for posting in new.postings.subtracting(old.postings) {
+        for posting in Set(new.postings).subtracting(old.postings) {
             try access.run(.addPosting, posting)
         }
         tallies.replace(old, by: new)
@@ -136,7 +143,9 @@ struct FacetIndex {
         if device?.new.device != key.word0 {
             try finishDevice()
             var old = Revisions(device: key.word0)
-            if !isFirst { old.values = try access.revisions(of: key.word0) }
+            if !isFirst, key.word0 < firstNewDevice {
+                old.values = try access.revisions(of: key.word0)
+            }
             device = (old, old)
         }
         let revision = try value.map { try access.decode(ProtoDeviceValue.self, $0, key) }
@@ -146,8 +155,21 @@ struct FacetIndex {
 
     private mutating func finishDevice() throws {
         guard let (old, new) = device else { return }
-        try replace(old.indexed, by: new.indexed)
         device = nil
+        guard new.device >= firstNewDevice else { return try replace(old.indexed, by: new.indexed) }
+        let indexed: Indexed = new.indexed
+        newPostings += indexed.postings
+        tallies.replace(Indexed(), by: indexed)
+    }
+
+    private mutating func insertNewPostings() throws {
+        var rows: RowInserts = RowInserts(.posting, access)
+        newPostings.sort { ($0.facet.rawValue, $0.value) < ($1.facet.rawValue, $1.value) }
+        for posting in newPostings {
+            try rows.add([unsigned(posting.facet.rawValue), unsigned(posting.value), posting.item])
+        }
+        try rows.finish()
+        newPostings = []
     }
 
     // MARK: Reservations
@@ -172,7 +194,7 @@ struct FacetIndex {
         for device in value.devices.devices {
             let owner = try owners[device.rawValue] ?? access.lastRevision(of: device)?.value.owner
             if let owner {
-                indexed.postings.insert(Posting(.reservationOwner, owner, key.word0))
+                indexed.postings.append(Posting(.reservationOwner, owner, key.word0))
             }
         }
         return indexed
@@ -192,10 +214,10 @@ struct FacetIndex {
             let project = try access.decode(ProtoProjectValue.self, value, key)
             // Its series are leaves of their own.
             indexed.post(ProjectRecord(id: ProjectID(item), value: project, series: []))
-            indexed.postings.formUnion(Posting.lookups(of: project, item))
+            indexed.postings.append(contentsOf: Posting.lookups(of: project, item))
         case .series:
             let series = try access.decode(ProtoSeriesValue.self, value, key)
-            indexed.postings.insert(Posting(.projectVintage, key.word1, item))
+            indexed.postings.append(Posting(.projectVintage, key.word1, item))
             let country = try country(of: item)
             indexed.count(.issuedByCountry, country, series.issuedWattHours)
             for total in StatusTotal.all {
@@ -237,7 +259,7 @@ struct FacetIndex {
             let document = try access.decode(ProtoDocumentValue.self, value, key)
             let record: DocumentRecord = DocumentRecord(number: LogIndex(item), value: document)
             indexed.post(record)
-            indexed.postings.insert(Posting(.documentCommitment, record.commitment.word0, item))
+            indexed.postings.append(Posting(.documentCommitment, record.commitment.word0, item))
         case .sale:
             let sale = try access.decode(ProtoSaleValue.self, value, key)
             indexed.post(SaleRecord(entry: LogIndex(item), value: sale))

@@ -11,6 +11,7 @@ extension ChainAccess {
     /// Brings the index of lists forward by one block, before the state itself is.
     func updateLists(_ block: FinalBlock, _ totals: inout TotalsIndex) throws {
         var index = FacetIndex(self)
+        index.firstNewDevice = block.firstNewDevice
         for applied in block.transactions {
             if let action = applied.transaction.body.action {
                 try run(
@@ -20,18 +21,16 @@ extension ChainAccess {
             countIssues(of: applied.receipt, in: &index.tallies)
         }
         try countReserved(by: block, in: &index.tallies)
-        for (key, value) in block.changes {
-            try index.take(key, value)
-            if key.kind == .deviceMonth {
-                let old = try message(ProtoDeviceMonthValue.self, for: key)
-                let new = try value.map { try decode(ProtoDeviceMonthValue.self, $0, key) }
-                countDays(key, old?.dayWattHours, new?.dayWattHours, in: &index.tallies)
-                try totals.devices.replaceMonth(key, old, by: new)
-            }
+        for (key, value) in block.changes { try index.take(key, value) }
+        try totals.devices.load(block.months.lazy.map(\.key.word0))
+        for month in block.months {
+            let old = try month.old.map { try decode(ProtoDeviceMonthValue.self, $0, month.key) }
+            let new = try month.new.map { try decode(ProtoDeviceMonthValue.self, $0, month.key) }
+            countDays(month.key, old?.dayWattHours, new?.dayWattHours, in: &index.tallies)
+            try totals.devices.replaceMonth(month.key, old, by: new)
         }
         try index.finish()
         for (key, value) in block.changes { try indexName(key, value) }
-        try recordSources(of: block)
     }
 
     /// Makes all that lists, names and statistics are found by, where none of it is there.

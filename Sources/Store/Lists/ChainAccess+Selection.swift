@@ -151,7 +151,7 @@ extension ChainAccess {
     }
 
     func outline(of id: DeviceID, at time: Timestamp) throws -> DeviceOutline? {
-        try withLast(
+        try stored.withLast(
             atOrBefore: .device(id, effective: time.rawValue), downTo: .device(id, effective: 0)
         ) { DeviceOutline(leaf: $0) }
     }

@@ -1,5 +1,4 @@
 import Foundation
-import GRDB
 import Ledger
 import Primitives
 import Wire
@@ -27,16 +26,5 @@ extension ChainAccess {
             countDays($0, nil, month.dayWattHours, in: &tallies)
         }
         try tallies.write(to: self)
-    }
-
-    func forEachLeaf(of kind: StateKind, _ body: (StateKey, Data) throws -> Void) throws {
-        let rows = try Row.fetchCursor(
-            db, sql: "SELECT key, value FROM state WHERE key BETWEEN ? AND ?",
-            arguments: [Data(StateKey(kind).bytes), Data(StateKey(kind, .max, .max, .max).bytes)])
-        while let row = try rows.next() {
-            let bytes: Data = row[0]
-            guard let key = StateKey(bytes: bytes) else { throw StoreError.damaged("state key") }
-            try body(key, row[1])
-        }
     }
 }

@@ -33,14 +33,6 @@ enum ReadTable {
         "period >= (\(time)) / \(periodSeconds) AND start >= \(time)"
     }
 
-    /// The values of an insertion that binds ``columns`` for each row.
-    static func values(ofRows count: Int) -> String {
-        (0..<count).map { row in
-            let bound = (1...7).map { "?\(7 * row + $0)" }
-            return "(\(bound[1]) / \(periodSeconds), \(bound.joined(separator: ", ")))"
-        }.joined(separator: ", ")
-    }
-
     /// Replaces the table of 0.6.0, whose key begins with the device.
     static func migrate(_ db: Database) throws {
         // The key's columns come first: otherwise the integrity check of SQLite 3.40 reports NULL

@@ -22,7 +22,7 @@ extension ChainAccess {
             try pieces.add(transition)
         }
         try pieces.add(head: head, lastTiles: try lastTiles(size: head.header.logSize))
-        let leaves = try Row.fetchCursor(db, sql: "SELECT key, value FROM state ORDER BY key")
+        let leaves = try Row.fetchCursor(db, sql: StoredLeaves.after, arguments: [Data([0])])
         while let row = try leaves.next() {
             try pieces.add(key: row[0], value: row[1])
         }

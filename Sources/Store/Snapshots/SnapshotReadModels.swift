@@ -13,8 +13,6 @@ import Wire
 struct SnapshotReadModels {
     private let access: ChainAccess
     private var totals: [String: UInt64] = [:]
-    /// The device whose months are being read, and their energy.
-    private var device: (id: UInt64, wattHours: UInt64)?
 
     init(_ access: ChainAccess) { self.access = access }
 
@@ -30,11 +28,12 @@ struct SnapshotReadModels {
                 "INSERT OR IGNORE INTO account_device VALUES (?, ?)",
                 [Int64(bitPattern: device.owner), Int64(bitPattern: leaf.key.word0)])
             try index(device.details.profileRoot, of: device.owner)
-        case .deviceMonth:
-            let month = try access.decode(ProtoDeviceMonthValue.self, leaf.value, leaf.key)
-            if device?.id != leaf.key.word0 { try writeDevice() }
-            let sum = month.dayWattHours.reduce(0, &+)
-            device = (leaf.key.word0, (device?.wattHours ?? 0) &+ sum)
+        case .deviceMonth, .monthGroup:
+            try access.add(
+                leaf.ungrouped().map { leaf -> ChainAccess.DeviceSum in
+                    let month = try access.decode(ProtoDeviceMonthValue.self, leaf.value, leaf.key)
+                    return (DeviceID(leaf.key.word0), (month.dayWattHours.reduce(0, &+), 0))
+                })
         case .series:
             let series = try access.decode(ProtoSeriesValue.self, leaf.value, leaf.key)
             add("issued", series.issuedWattHours)
@@ -45,7 +44,6 @@ struct SnapshotReadModels {
 
     /// Writes what is known when all leaves were there.
     mutating func finish(entries: UInt64) throws {
-        try writeDevice()
         try access.indexAllLots()
         add("transactions", entries)
         for name in totals.keys.sorted() {
@@ -60,14 +58,6 @@ struct SnapshotReadModels {
 
     private mutating func add(_ name: String, _ amount: UInt64) {
         totals[name, default: 0] &+= amount
-    }
-
-    private mutating func writeDevice() throws {
-        guard let (id, wattHours) = device else { return }
-        try access.run(
-            "INSERT INTO device_total VALUES (?, ?, 0)",
-            [Int64(bitPattern: id), Int64(bitPattern: wattHours)])
-        device = nil
     }
 
     /// A root that two accounts hold belongs to the first one, and the state does not tell which

@@ -33,20 +33,27 @@ struct DeviceSummary: Equatable {
         lastReading = row.number(9)
     }
 
-    static func read(_ device: UInt64, from access: ChainAccess) throws -> DeviceSummary? {
-        let statement = try access.direct(.deviceSummary)
-        statement.bind(1, device)
-        return try statement.first { DeviceSummary($0) }
+    static func read(
+        _ devices: ClosedRange<UInt64>, from access: ChainAccess,
+        _ take: (UInt64, DeviceSummary) -> Void
+    ) throws {
+        let statement: DirectStatement = try access.direct(.deviceSummaries)
+        statement.bind(1, devices.lowerBound)
+        statement.bind(2, devices.upperBound)
+        try statement.all { take($0.number(0), DeviceSummary($0)) }
     }
 
-    func write(_ device: UInt64, to access: ChainAccess) throws {
-        let statement = try access.direct(.setDeviceSummary)
-        let columns: InlineArray<10, UInt64> = [
+    static func read(_ device: UInt64, from access: ChainAccess) throws -> DeviceSummary? {
+        var found: DeviceSummary?
+        try read(device...device, from: access) { found = $1 }
+        return found
+    }
+
+    func write(_ device: UInt64, to rows: inout RowInserts) throws {
+        try rows.add([
             device, owner, effective, isClosed ? 1 : 0, unsigned(kind), country, watts,
             unsigned(Int64(latitude)), commissioned, lastReading,
-        ]
-        for index in columns.indices { statement.bind(Int32(index + 1), columns[index]) }
-        try statement.run()
+        ])
     }
 
     /// The last day that a reading covers, in days since 1970; 0 without readings.

@@ -5,6 +5,7 @@ import Wire
 /// Updates the summaries of devices, and the sums of their months.
 struct DeviceTotalsIndex {
     private struct Change {
+        let device: UInt64
         let old: DeviceSummary?
         var isRevised = false
         /// Whether the month of its latest reading changed.
@@ -13,15 +14,27 @@ struct DeviceTotalsIndex {
     }
 
     private let access: ChainAccess
-    private var changes: [UInt64: Change] = [:]
+    private var changes: [Change] = []
+    /// The index in ``changes`` by device.
+    private var indices: [UInt64: Int] = [:]
     private var sums = AccountSums()
 
     init(_ access: ChainAccess) { self.access = access }
 
+    /// Reads the summaries of many devices together. Call it before any change.
+    mutating func load(_ devices: some Sequence<UInt64>) throws {
+        let access: ChainAccess = access
+        for range in devices.denseRanges {
+            try DeviceSummary.read(range, from: access) { device, summary in
+                indices[device] = changes.count
+                changes.append(Change(device: device, old: summary))
+            }
+        }
+    }
+
     mutating func revise(_ device: UInt64) throws {
-        var change = try take(device)
-        change.isRevised = true
-        changes[device] = change
+        let index: Int = try index(of: device)
+        changes[index].isRevised = true
     }
 
     /// Call it before the block's state is written: the old month counted by the old revisions.
@@ -29,19 +42,19 @@ struct DeviceTotalsIndex {
         _ key: StateKey, _ old: ProtoDeviceMonthValue?, by new: ProtoDeviceMonthValue?
     ) throws {
         let month = CivilMonth(ordinal: UInt32(truncatingIfNeeded: key.word1))
-        var change = try take(key.word0)
-        if let old, let summary = change.old {
+        let index: Int = try index(of: key.word0)
+        if let old, let summary = changes[index].old {
             let end = try count(month, old, of: key.word0, summary, sign: -1)
-            if end == summary.lastReading { change.touchesLastReading = true }
+            if end == summary.lastReading { changes[index].touchesLastReading = true }
         }
-        if let new { change.months.append((month, new)) }
-        changes[key.word0] = change
+        if let new { changes[index].months.append((month, new)) }
     }
 
     /// Call it after the block's state is written.
     mutating func finish() throws {
-        for device in changes.keys.sorted() {
-            guard let change = changes[device] else { continue }
+        var rows: RowInserts = RowInserts(.deviceSummary, access)
+        for change in changes {
+            let device: UInt64 = change.device
             let revision = try change.isRevised ? access.lastRevision(of: DeviceID(device)) : nil
             guard var new = revision.map({ DeviceSummary($0) }) ?? change.old else { continue }
             var end: UInt64 = 0
@@ -54,15 +67,19 @@ struct DeviceTotalsIndex {
             guard new != change.old else { continue }
             if let old = change.old { count(old, sign: -1) }
             count(new, sign: 1)
-            try new.write(device, to: access)
+            try new.write(device, to: &rows)
         }
+        try rows.finish()
         changes.removeAll()
+        indices.removeAll()
         try sums.write(to: access)
     }
 
-    private mutating func take(_ device: UInt64) throws -> Change {
-        try changes.removeValue(forKey: device)
-            ?? Change(old: DeviceSummary.read(device, from: access))
+    private mutating func index(of device: UInt64) throws -> Int {
+        if let known = indices[device] { return known }
+        indices[device] = changes.count
+        changes.append(Change(device: device, old: try DeviceSummary.read(device, from: access)))
+        return changes.count - 1
     }
 
     private mutating func count(_ device: DeviceSummary, sign: Int64) {
