@@ -39,6 +39,15 @@ struct ReadBatchesTests {
         #expect(found.allSatisfy { !$0.continuesDevice })
     }
 
+    @Test("With the devices' numbers, unknown devices come first and the others in ascending order")
+    func byNumber() throws {
+        let rows = ["c", "x", "a", "y", "b"].flatMap { [($0, 0), ($0, 1)] }
+        var source = try ReadBatches(file(rows), size: 2, sortedBy: [900, 0, 7, 0, 80])
+        var names: [[String]] = []
+        while let batch = try source.next() { names.append(devices(batch).map(\.text)) }
+        #expect(names == [["x"], ["y"], ["a"], ["b"], ["c"]])
+    }
+
     @Test("Every row comes once and unchanged, and a batch says when it shares a device")
     func anyOrder() throws {
         for seed in 1...60 as ClosedRange<UInt64> {

@@ -84,7 +84,11 @@ package struct FileImport {
     private mutating func startBatches(_ group: inout Group, _ report: (Step) async throws -> Void)
         async throws
     {
-        var batches = try ReadBatches(file, size: batchSize)
+        var numbers: [UInt64]?
+        if let importer = idle.first, !importer.plan.isDryRun, file.rowCount > batchSize {
+            numbers = try await DeviceOrder.numbers(of: file.series.keys, importer.recorded)
+        }
+        var batches = try ReadBatches(file, size: batchSize, sortedBy: numbers)
         while let batch = try batches.next() {
             while idle.isEmpty || batch.continuesDevice && !running.isEmpty {
                 await finishOldest(&group, report)

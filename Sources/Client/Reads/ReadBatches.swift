@@ -3,7 +3,7 @@ import Intake
 /// Divides the rows of a file into batches that share as few devices as possible, so that several
 /// can be on their way at once.
 ///
-/// Devices keep the order of their first rows, which is mostly that of their registration.
+/// Devices keep the order of their first rows, unless ``DeviceOrder`` finds them scattered.
 struct ReadBatches {
     /// Rows for one transaction.
     struct Batch: Sendable {
@@ -14,6 +14,7 @@ struct ReadBatches {
 
     private let series: FileSeries
     private let size: Int
+    private let numbers: [UInt64]?
     private var rows: ReadRows
     /// Nil if the file is one batch, or already has each device's rows together.
     private let table: ReadingTable?
@@ -22,10 +23,13 @@ struct ReadBatches {
     private var waiting: [ReadRows.Item] = []
     private var lastDevice: ExternalID?
 
-    init(_ file: ReadFile, size: Int) throws {
+    /// - Parameter numbers: sorts the devices by these, which are in the order of their first rows.
+    init(_ file: ReadFile, size: Int, sortedBy numbers: [UInt64]? = nil) throws {
+        self.numbers = numbers
         (series, self.size) = (file.series, size)
         rows = try ReadRows(file, batchSize: size)
-        table = file.isByDevice || file.rowCount <= size ? nil : try ReadingTable()
+        let isSorted: Bool = file.isByDevice && numbers == nil
+        table = isSorted || file.rowCount <= size ? nil : try ReadingTable()
     }
 
     mutating func next() throws -> Batch? {
@@ -47,6 +51,14 @@ struct ReadBatches {
         return other + 1
     }
 
+    private func rank(of device: ExternalID) -> Int64 {
+        guard let position = series.position(of: device) else { return .max }
+        guard let numbers else { return Int64(position) }
+        // Unknown devices come first, each with its rows together.
+        return numbers[position] > 0
+            ? Int64(clamping: numbers[position]) : Int64(position - numbers.count)
+    }
+
     /// In a file that is sorted here, the unreadable rows come first.
     private mutating func nextItems() throws -> [ReadRows.Item]? {
         guard let table else { return try rows.nextBatch() }
@@ -58,7 +70,7 @@ struct ReadBatches {
             }
             try table.add(
                 items.compactMap { try? $0.get() }.map {
-                    (Int64(series.position(of: $0.externalID) ?? .max), $0)
+                    (rank(of: $0.externalID), $0)
                 })
             return items.filter { $0.device == nil }
         }

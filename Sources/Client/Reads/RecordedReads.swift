@@ -78,7 +78,9 @@ package struct RecordedReads: Sendable {
     /// Looks many devices up together, so that ``device(_:)`` needs no request for them.
     package mutating func resolve(_ ids: some Sequence<ExternalID>) async throws {
         guard usesMemberPort else { return }
-        let new = Array(Set(ids.lazy.filter { [devices] in devices[$0] == nil }))
+        // In the file's order, in which the node finds one device beside the other.
+        var seen: Set<ExternalID> = []
+        let new: [ExternalID] = ids.filter { devices[$0] == nil && seen.insert($0).inserted }
         try await clients?.prepare(for: new)
         var hashes: [(id: ExternalID, hash: Digest)] = []
         for id in new {

@@ -4,6 +4,7 @@ import collections
 import concurrent.futures
 import json
 import os
+import random
 import shutil
 import subprocess
 import threading
@@ -233,6 +234,16 @@ class DeviceBatchTests(RunningNetwork):
             file = self.write("devices.csv", HEADER + "".join(rows))
             summary = self.rows("device", "import", file, *self.developer)["summary"][0]
             self.assertEqual((summary["registered"], summary["known"]), counts)
+        # Registering so many devices is slow, so their readings are tested here too.
+        self.check_that_scattered_devices_are_sorted([f"a{number}" for number in range(5_000)] + ["b0", "b-last"])
+
+    def check_that_scattered_devices_are_sorted(self, names):
+        scattered = random.Random(1).sample(names, len(names))
+        lines = [reads(name, [0], 1_000)[0] for name in [*scattered, "unknown"]]
+        file = self.write("scattered.csv", "device,start,end,wh\n" + "".join(lines))
+        rows = self.rows("reads", "submit", file, *self.developer, code=REFUSED)
+        self.assertEqual([scattered[row["line"] - 2] for row in rows["accepted"]], names)
+        self.assertEqual([row["line"] for row in rows["refused"]], [len(names) + 2])
 
 
 class RefusedDeviceTests(RunningNetwork):
