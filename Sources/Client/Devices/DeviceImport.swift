@@ -228,18 +228,23 @@ package struct DeviceImport {
     }
 
     private func submit(_ candidates: [Candidate], _ kept: KeptProfiles?) async throws {
+        // A full receipt repeats every device, which costs more than looking up the first one.
+        let isLarge: Bool = candidates.count > DeviceImport.devicesPerTransaction
         try await signer.submit(
             lists: candidates.batched(upTo: DeviceImport.devicesPerTransaction), in: "devices",
-            channel: channel, isMinimal: false
+            channel: channel, isMinimal: isLarge
         ) { candidates in
             .registerDevices(.with { $0.devices = candidates.map(\.registration) })
         } report: { results in
             var profiles: [Profile] = []
+            let firsts: [Digest] = results.map { hash(of: $0.0[0]) }
+            let found: [Digest: ResolvedDevice]? =
+                try await isLarge ? signer.client.resolve(firsts) : nil
             for (candidates, result) in results {
                 switch result {
                 case .refused(let reason): refuse(candidates[0].row, ImportProblem(reason))
                 case .done(let receipt):
-                    try report(candidates, registeredBy: receipt)
+                    try await report(candidates, registeredBy: receipt, found)
                     profiles += candidates.compactMap(\.profile)
                 }
             }
@@ -248,10 +253,20 @@ package struct DeviceImport {
         }
     }
 
-    private func report(_ candidates: [Candidate], registeredBy receipt: FinalReceipt) throws {
-        guard let first = receipt.events.first(V1.DevicesRegistered.self)?.first else {
-            throw ClientFailure.failed("the receipt names no devices")
-        }
+    private func hash(of candidate: Candidate) -> Digest {
+        DeviceNaming.hash(of: candidate.row.externalID, owner: signer.account)
+    }
+
+    private func report(
+        _ candidates: [Candidate], registeredBy receipt: FinalReceipt,
+        _ found: [Digest: ResolvedDevice]?
+    ) async throws {
+        let hash: Digest = hash(of: candidates[0])
+        var first: DeviceID? = receipt.events.first(V1.DevicesRegistered.self)?.first
+        if first == nil { first = found?[hash]?.id }
+        // A node of 0.6.0 resolves no lists.
+        if first == nil { first = try await DeviceNaming.device(hash, signer.client)?.id }
+        guard let first else { throw ClientFailure.failed("the receipt names no devices") }
         for (index, candidate) in candidates.enumerated() {
             notify(
                 DeviceOutcome(
