@@ -8,6 +8,7 @@ struct BenchFleet {
     struct Baselines {
         let ledger: Double
         let sqlite: Double
+        var postgreSQL: Double?
     }
 
     /// 1 January 2023.
@@ -17,7 +18,7 @@ struct BenchFleet {
 
     private let devices: Int
     private let cluster: BenchCluster
-    private let baselines: Baselines
+    private var baselines: Baselines
     private let owner: [String]
     private let attestors: [[String]]
     /// The days that have readings.
@@ -32,6 +33,20 @@ struct BenchFleet {
         attestors = [
             try await cluster.account("auditor"), try await cluster.account("grid-operator"),
         ]
+    }
+
+    /// Has PostgreSQL import the first three daily files, while the nodes are still idle.
+    mutating func compareWithPostgreSQL() throws {
+        guard let database = BenchPostgreSQL() else {
+            return Output.line("PostgreSQL is not installed, so nothing is compared with it.")
+        }
+        var writer: BenchFleet = self
+        let rate: Double = try database.measure(devices: devices, days: 3) {
+            try writer.writeReadings(days: 1)
+            return writer.file
+        }
+        baselines.postgreSQL = rate
+        Output.line("PostgreSQL with four copies, daily file   \(Int(rate))/s")
     }
 
     /// Registers the fleet. With a distant link its middle half goes over that, so that both links
@@ -256,11 +271,14 @@ struct BenchFleet {
     {
         let rate = Double(rows) / usage.seconds
         let distance = link.delay > 0 ? ", at \(link.delay) ms" : ""
+        let share: String? = baselines.postgreSQL.map {
+            "\(BenchMachine.ratio(rate, $0)) of PostgreSQL  "
+        }
         let each = { (seconds: Double) in Int(seconds / Double(rows) * 1e6) }
         Output.line(
             "\(title)\(remark)\(distance)   \(Int(rate))/s  "
                 + "\(BenchMachine.ratio(rate, baselines.ledger)) L  "
-                + "1/\(Int((baselines.sqlite / rate).rounded())) of SQLite  "
+                + "1/\(Int((baselines.sqlite / rate).rounded())) of SQLite  \(share ?? "")"
                 + "client \(each(usage.clientSeconds)) µs, \(usage.clientMegabytes) MB  "
                 + "nodes \(each(usage.nodeSeconds)) µs, \(usage.nodeMegabytes) MB each")
     }

@@ -8,7 +8,7 @@ import UnixSignals
 struct BenchFleetCommand: AsyncParsableCommand {
     /// The jobs that follow the registration.
     enum Job: String, CaseIterable, ExpressibleByArgument {
-        case daily, again, refused, shuffled, redeem, attest
+        case daily, again, refused, shuffled, redeem, attest, postgresql
         case oneDevice = "one-device"
         case tenDays = "ten-days"
     }
@@ -18,9 +18,9 @@ struct BenchFleetCommand: AsyncParsableCommand {
         discussion: """
             Starts four nodes on this machine, and runs drec device import, drec readings submit, \
             drec redeem and drec verification attest against them. Each rate is compared with L, \
-            the rate of the ledger alone for one reading of each device, and with plain SQLite \
-            inserting such rows. Memory is the largest sample of a process's own, without mapped \
-            files.
+            the rate of the ledger alone for one reading of each device, with plain SQLite \
+            inserting such rows, and with four copies of PostgreSQL if it is installed. Memory is \
+            the largest sample of a process's own, without mapped files.
 
             Example: drec bench fleet --devices 20000 --history 0
             """)
@@ -84,6 +84,7 @@ struct BenchFleetCommand: AsyncParsableCommand {
     }
 
     private func measure(_ fleet: inout BenchFleet, over links: [BenchCluster.Link]) async throws {
+        if jobs.contains(.postgresql) { try fleet.compareWithPostgreSQL() }
         try await fleet.register(over: links)
         try await fleet.approve()
         try await submit(&fleet, over: links)

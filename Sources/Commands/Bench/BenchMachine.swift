@@ -94,8 +94,11 @@ enum BenchMachine {
 
     /// A number of a process's file in `/proc`; 0 where there is none.
     private static func own(_ file: String, _ name: String, of process: Int32 = getpid()) -> Int {
-        let text = try? String(contentsOfFile: "/proc/\(process)/\(file)", encoding: .utf8)
-        let line = text?.split(separator: "\n").first { $0.hasPrefix(name + ":") }
-        return line?.split { !$0.isNumber }.first.flatMap { Int($0) } ?? 0
+        guard let text = try? String(contentsOfFile: "/proc/\(process)/\(file)", encoding: .utf8)
+        else { return 0 }
+        // It is sampled often, and must leave the cores to the nodes.
+        return ("\n" + text).withCString { lines in
+            strstr(lines, "\n\(name):").map { atol($0 + name.utf8.count + 2) } ?? 0
+        }
     }
 }

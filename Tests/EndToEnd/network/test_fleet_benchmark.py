@@ -1,5 +1,6 @@
 """The fleet benchmark runs to its end, on a fleet that is too small for its rates to mean anything."""
 
+import glob
 import os
 import shutil
 import subprocess
@@ -18,11 +19,14 @@ class FleetBenchmarkTests(unittest.TestCase):
              "--port", str(processes.consecutive_ports(12))], check=True)
         titles = [line.partition("   ")[0] for line in result.stdout.splitlines() if " L  " in line]
         files = [f"{job}{history}{delay}" for history in ("", ", 2 days of history") for delay in ("", ", at 20 ms")
-                 for job in ("daily file", "the same file again", "every row refused", "ten days in one file")]
-        self.assertEqual(titles[2:18], files)
-        self.assertEqual([title.partition(",")[0] for title in titles[:2] + titles[18:]],
-                         ["registration", "registration", "daily file as evidence", "attesting it", "attesting it",
-                          "issuing it"])
+                 for job in ("daily file", "the same file again", "every row refused", "devices in random order",
+                             "ten days in one file")]
+        self.assertEqual(titles[3:23], files)
+        self.assertEqual([title.partition(",")[0] for title in titles[:3] + titles[23:]],
+                         ["registration", "registration", "approval", "all rows of one device",
+                          "daily file as evidence", "attesting it", "attesting it", "issuing it"])
+        installed = bool(glob.glob("/usr/lib/postgresql/*/bin/initdb"))
+        self.assertEqual(result.stdout.count(" of PostgreSQL  "), len(titles) if installed else 0)
         self.assertRegex(result.stdout, r"(?s)transfer of 150kWh.*verifying its [1-9]\d* kB.*chain.sqlite \d+ MB")
         self.assertEqual(os.listdir(folder), [])
 
