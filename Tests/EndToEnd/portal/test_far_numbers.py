@@ -229,8 +229,9 @@ class FarNumberTests(FarNetwork):
     def test_numbers_inside_documents(self):
         sale, request = self.escrowed(), self.requested()
         self.perform("developer", "sale-counter", sale=request, price="25")
-        # The run may have passed midnight since TODAY was set, and no money arrives before its invoice.
-        self.perform("developer", "sale-receipt", sale=sale, amount="0.02", day=str(datetime.date.today()))
+        # No money arrives before its sale, whose days are those of the seller in Kenya.
+        today = datetime.datetime.now(datetime.timezone(datetime.timedelta(hours=3))).date()
+        self.perform("developer", "sale-receipt", sale=sale, amount="0.02", day=str(today))
         self.perform("developer", "sale-receipt", sale=sale)
         self.perform("developer", "sale-refund", sale=sale, amount="0.01")
         self.perform("developer", "sale-credit", sale=sale, invoiceNumber="Discount", amount="0.01")
