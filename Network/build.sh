@@ -5,6 +5,9 @@
 #
 #     build debug --product drec     the configuration, then arguments of `swift build`
 
+#: The command, if any, that SwiftPM runs under.
+build_wrapper=()
+
 # Prints a line each minute, and errors in full. SwiftPM's whole output is in .build/build.log.
 build() {
     local configuration=$1 flags=() library=$root/Network/StandardLibrary log reporter status=0
@@ -34,7 +37,7 @@ build() {
     # SwiftPM passes the traits of packages on in a random order, and another order recompiles them and all
     # their dependents. Deterministic hashing fixes the order. Huge pages save the compiler a tenth of its time,
     # and a larger cache of freed memory some percent more.
-    run_interruptible env SWIFT_DETERMINISTIC_HASHING=1 \
+    run_interruptible "${build_wrapper[@]}" env SWIFT_DETERMINISTIC_HASHING=1 \
         GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=60000 \
         swift build -c "$configuration" "${flags[@]}" "$@" >"$log" 2>&1 || status=$?
     kill "$reporter" 2>/dev/null || true
