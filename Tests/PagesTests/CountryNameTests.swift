@@ -25,6 +25,11 @@ struct CountryNameTests {
         #expect(Country.named(name)?.code.description == code)
     }
 
+    @Test("A code with a mistyped letter is no other country", arguments: ["P1R", "1ND", "TG0"])
+    func mistypedCode(text: String) {
+        #expect(Country.named(text) == nil)
+    }
+
     @Test("No name is that of two countries")
     func unique() {
         var owners: [String: String] = [:]

@@ -23,8 +23,6 @@ extension ProjectID: ExpressibleByArgument {
 
 extension CountryCode: ExpressibleByArgument {
     init?(argument: String) {
-        // Names are matched by their letters, so the typo P1R would be Puerto Rico.
-        guard !argument.contains(where: \.isNumber) else { return nil }
         guard let code = CountryCode(argument) ?? Country.named(argument)?.code else { return nil }
         self = code
     }

@@ -55,6 +55,8 @@ package struct Country: Sendable {
     /// The country of a code or of a name, in any case and with or without accents.
     package static func named(_ text: String) -> Country? {
         let key = key(text)
+        // Names are matched by their letters, so the typo P1R would be Puerto Rico.
+        if key.count == 2, text.count(where: \.isNumber) == 1 { return nil }
         return byKey[key] ?? byForeignKey[key]
     }
 
