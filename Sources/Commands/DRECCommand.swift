@@ -138,6 +138,7 @@ struct DRECCommand: AsyncParsableCommand {
                 subcommands: [
                     ParametersCommand.self, YieldCommand.self, ProgrammeCommand.self,
                     AttestorCommand.self, AuthorityCommand.self, PendingCommand.self,
+                    ReleaseCommand.self,
                 ]),
         ])
 

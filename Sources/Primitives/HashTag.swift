@@ -48,6 +48,8 @@ package struct HashTag: Sendable {
     package static let inspectionDraw: HashTag = HashTag("drec/inspection-draw/v1")
     /// A member's request to be in the founding document of a network, by each of its keys.
     package static let joinRequest = HashTag("drec/join/v1")
+    /// A member's signature on the hash of a package.
+    package static let release: HashTag = HashTag("drec/release/v1")
     /// A registry and one of its blocks of numbers.
     package static let registryNumber = HashTag("drec/registry-number/v1")
     /// A facility as a registry knows it.

@@ -72,6 +72,10 @@ enum BackupFile {
     /// - Returns: its SHA-256.
     @discardableResult
     static func read(_ source: String, copyingTo target: String? = nil) throws -> String {
+        try digest(of: source, copyingTo: target).hex
+    }
+
+    static func digest(of source: String, copyingTo target: String? = nil) throws -> Digest {
         do {
             let input = try FileHandle(forReadingFrom: URL(fileURLWithPath: source))
             let output = try target.map(create)
@@ -82,7 +86,7 @@ enum BackupFile {
             }
             try output?.synchronize()
             if let target { try DurableFile.keepName(of: target) }
-            return hash.finalize().hex
+            return hash.finalize()
         } catch {
             let work = target.map { "copy \(source) to \($0)" } ?? "read \(source)"
             throw ClientFailure.failed("cannot \(work): \(SystemReason.of(error))")

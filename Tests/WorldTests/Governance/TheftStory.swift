@@ -42,7 +42,12 @@ final class TheftStory {
             default: try steal()
             }
         }
+        try signBadPackage()
         try recover()
+        try council.sign(package: "good.deb", by: honest)
+        world.require(try council.installs("good.deb"), .recovery, "no release can be agreed")
+        world.require(
+            try !council.installs("bad.deb"), .governance, "a thief's signature outlived it")
     }
 
     // MARK: The thief
@@ -72,6 +77,15 @@ final class TheftStory {
             guard [0, 1].contains(outcome.code) else { throw WorldError(outcome.text) }
         }
         try check()
+    }
+
+    /// Talks two members into signing its package, and adds the stolen key's signature.
+    private func signBadPackage() throws {
+        try council.sign(package: "bad.deb", by: honest.prefix(2))
+        _ = try world.sign("release sign @bad.deb", as: victim)
+        world.require(
+            try council.installs("bad.deb") == Council.members.contains(victim), .governance,
+            "a release did not take exactly three members")
     }
 
     /// Opens an account of its own, and reports more energy than its allowance.
@@ -160,6 +174,7 @@ final class TheftStory {
         _ = try agree(on: "account suspend \(victim)")
         let attempt = try world.sign("account suspend \(Council.buyer)", as: victim)
         world.require(!attempt.isAccepted, .governance, "a suspended thief still acts")
+        world.require(try !council.installs("bad.deb"), .governance, "a suspended thief signs")
         try FileManager.default.removeItem(atPath: "\(world.folder)/\(victim).key")
         if let seat = Council.members.firstIndex(of: victim) {
             try seat == 0 || world.oneIn(2) ? regainAccount(ofSeat: seat) : remove(seat: seat)
