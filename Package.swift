@@ -286,7 +286,8 @@ let package = Package(
         .target(
             name: "Outbound",
             dependencies: [
-                nioCore, nioPosix, .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                nioCore, nioPosix, nioSSL,
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
             ], swiftSettings: house),
         // Fetches daily energy from vendors' monitoring services.
         .target(

@@ -1,5 +1,6 @@
 package import AsyncHTTPClient
 package import NIOCore
+import NIOSSL
 
 /// Finds the addresses of a host.
 package typealias AddressLookup =
@@ -41,5 +42,9 @@ extension HTTPClient.Configuration {
         httpVersion = .http1Only
         timeout.connect = .seconds(Int64(connectSeconds))
         dnsOverride = [host: address]
+        // The library's default still accepts TLS 1.0.
+        var tls: TLSConfiguration = TLSConfiguration.makeClientConfiguration()
+        tls.minimumTLSVersion = .tlsv12
+        tlsConfiguration = tls
     }
 }

@@ -82,7 +82,9 @@ struct ImportMatrix {
                 Row(
                     "Claims", level: 4, own: ["Primitives", "Wire", "Merkle", "Verifier"],
                     others: ["HeapModule"]),
-                Row("Outbound", level: 0, own: [], others: ["NIO", "AsyncHTTPClient", "Glibc"]),
+                Row(
+                    "Outbound", level: 0, own: [],
+                    others: ["NIO", "NIOSSL", "AsyncHTTPClient", "Glibc"]),
                 Row(
                     "Connectors", level: 4, own: ["Primitives", "Intake", "Outbound"],
                     others: ["NIO", "NIOSSL", "NIOHTTPCompression", "AsyncHTTPClient"]),

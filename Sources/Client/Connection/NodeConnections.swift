@@ -36,11 +36,11 @@ enum NodeConnections {
         configuration.proxy = proxy.map {
             .server(host: $0.host, port: $0.port, authorization: $0.authorization)
         }
-        if let file = TrustedRoots.chosen {
-            var tls = TLSConfiguration.makeClientConfiguration()
-            tls.trustRoots = .file(file)
-            configuration.tlsConfiguration = tls
-        }
+        // The library's default still accepts TLS 1.0.
+        var tls: TLSConfiguration = TLSConfiguration.makeClientConfiguration()
+        tls.minimumTLSVersion = .tlsv12
+        if let file = TrustedRoots.chosen { tls.trustRoots = .file(file) }
+        configuration.tlsConfiguration = tls
         return configuration
     }
 }

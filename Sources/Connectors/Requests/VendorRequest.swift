@@ -82,7 +82,6 @@ struct VendorRequest: Sendable {
         configuration.connectionPool.retryConnectionEstablishment = false
         if let roots: String = ProcessInfo.processInfo.environment["SSL_CERT_FILE"], !roots.isEmpty
         {
-            configuration.tlsConfiguration = .makeClientConfiguration()
             configuration.tlsConfiguration?.trustRoots = .file(roots)
         }
         var request: HTTPClientRequest = HTTPClientRequest(url: region.host + target)
