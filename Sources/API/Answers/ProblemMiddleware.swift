@@ -18,6 +18,10 @@ package struct FailureReport: Equatable, Sendable {
 struct ProblemMiddleware: RouterMiddleware {
     typealias Context = BasicRequestContext
 
+    /// A browser that opens data as a document must neither run nor frame it.
+    private static let dataPolicy: String =
+        "default-src 'none'; base-uri 'none'; frame-ancestors 'none'"
+
     let report: @Sendable (FailureReport) -> Void
     let count: @Sendable (HTTPResponse.Status) -> Void
 
@@ -48,6 +52,9 @@ struct ProblemMiddleware: RouterMiddleware {
     static func dress(_ answer: Response, for request: Request) -> Response {
         var response = answer
         response.headers[.xContentTypeOptions] = "nosniff"
+        if response.headers[.contentSecurityPolicy] == nil {
+            response.headers[.contentSecurityPolicy] = dataPolicy
+        }
         if isPublicRead(request) {
             response.headers[.accessControlAllowOrigin] = "*"
             response.headers[.accessControlExposeHeaders] =

@@ -67,7 +67,8 @@ enum PageResponse {
         if type == "image/svg+xml" {
             // Drawings have their styles inside.
             response.headers[.contentSecurityPolicy] =
-                "default-src 'none'; style-src 'unsafe-inline'"
+                "default-src 'none'; style-src 'unsafe-inline'; "
+                + "base-uri 'none'; frame-ancestors 'none'"
         }
         return response
     }
