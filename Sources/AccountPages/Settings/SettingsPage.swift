@@ -49,14 +49,21 @@ struct SettingsPage: Sendable {
             if let problem = proof.problem(ifWrong: CredentialFields.wrongPassword) {
                 return try await page(["password": problem])
             }
-        default:
-            let secret = [UInt8](hex: values["secret"]).flatMap {
-                $0.count == SecondFactor.byteCount ? $0 : nil
-            }
-            guard let secret, try await authenticator.enableCodes(secret, values["code"], cookie)
-            else {
-                return try await page(["code": CredentialFields.wrongCode], secret: secret)
-            }
+        default: return try await enableCodes(values)
+        }
+        return .redirect(.settings)
+    }
+
+    /// Needs the password, or a stolen session could lock the user out with the thief's app.
+    private func enableCodes(_ values: FormValues) async throws -> PortalAnswer {
+        guard let secret = [UInt8](hex: values["secret"]), secret.count == SecondFactor.byteCount
+        else { return try await page(["code": CredentialFields.wrongCode]) }
+        let proof = try await authenticator.check(values.exact("password"), of: visitor.login)
+        if let problem = proof.problem(ifWrong: CredentialFields.wrongPassword) {
+            return try await page(["password": problem], secret: secret)
+        }
+        guard try await authenticator.enableCodes(secret, values["code"], cookie) else {
+            return try await page(["code": CredentialFields.wrongCode], secret: secret)
         }
         return .redirect(.settings)
     }

@@ -67,8 +67,10 @@ struct SettingsView {
 
     /// The secret is stored only when the form returns it with a valid code.
     private func setUp(_ secret: [UInt8]) -> HTML {
-        let code = HTML.field(
-            .init("code", tr("Code"), problem: problems["code"], completion: "one-time-code"))
+        let fields: HTML = HTML.fields([
+            .password(problem: problems["password"]),
+            .init("code", tr("Code"), problem: problems["code"], completion: "one-time-code"),
+        ])
         let parts: [HTML] = [
             .note(
                 tr(
@@ -86,7 +88,7 @@ struct SettingsView {
                     ["secret": HTML.code(SecondFactor.text(of: secret))])),
             .form(
                 .settings, tr("Turn on login codes"), isPrimary: mustSetUp,
-                HTML.hidden("do", "on") + HTML.hidden("secret", secret.hex) + code),
+                HTML.hidden("do", "on") + HTML.hidden("secret", secret.hex) + fields),
         ]
         return "\(parts)"
     }

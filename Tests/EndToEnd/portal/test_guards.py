@@ -155,7 +155,8 @@ class AccessTests(GuardCase):
         _, _, ann = self.company("rosa")
         clerk = self.colleague(ann, "o'neil+solar@example.org", "trading")
         secret = "ab" * 20
-        ann.ask("POST", "/my/you", {"do": "on", "secret": secret, "code": code(secret, int(time.time()) // 30)})
+        turn_on = {"do": "on", "secret": secret, "password": PASSWORD}
+        ann.ask("POST", "/my/you", {**turn_on, "code": code(secret, int(time.time()) // 30)})
         self.assertIn("not your password", ann.ask("POST", "/my/you", {"do": "off"})[2])
         ann.ask("POST", "/my/people", {"codes": "required"})
         for method, path, values in ("GET", "/my", None), ("POST", "/my/certificates/sign", {"number": "1" * 32}):
@@ -163,7 +164,7 @@ class AccessTests(GuardCase):
         ann.ask("POST", "/my/you", {"do": "off", "password": PASSWORD})
         self.assertIn("asks for a code", ann.ask("GET", "/my/you")[2])
         self.assertEqual(clerk.ask("GET", "/my/help")[0], 200)
-        clerk.ask("POST", "/my/you", {"do": "on", "secret": secret, "code": code(secret, int(time.time()) // 30)})
+        clerk.ask("POST", "/my/you", {**turn_on, "code": code(secret, int(time.time()) // 30)})
         self.assertEqual(clerk.ask("GET", "/my")[0], 200)
 
     def test_other_sessions_are_listed_and_ended(self):

@@ -223,7 +223,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual(elsewhere.ask("POST", "/my/login", login)[1], "/my")
         page = lea.ask("GET", "/my/you")[2]
         secret = re.search(r'name="secret" value="([0-9a-f]{40})"', page).group(1)
-        values = {"do": "on", "secret": secret}
+        values = {"do": "on", "secret": secret, "password": PASSWORD}
         now = int(time.time()) // 30
         self.assertEqual(lea.ask("POST", "/my/you", {**values, "code": code(secret, now + 9)})[0], 422)
         self.assertEqual(
