@@ -43,7 +43,10 @@ package struct AccountRoutes: Sendable {
             values.add(FormValues(encoded: request.uri.query ?? "")["to"], as: "to")
             return visit == nil ? .page(logins.login(values)) : .redirect(.overview)
         }
-        router.open(.post, .login) { try await logins.logIn($0, seen: gate.seenCookie(of: $1)) }
+        router.open(.post, .login) { form, request in
+            try await logins.logIn(
+                form, seen: gate.seenCookie(of: request), replacing: gate.cookie(of: request))
+        }
         router.open(.get, .loginCode) { _, _ in .page(LoginView().code) }
         router.open(.post, .loginCode) { try await logins.confirm($0, gate.cookie(of: $1)) }
         router.open(.get, .join) { query, _ in try await logins.invitation(query) }

@@ -34,13 +34,18 @@ struct LoginPages: EntrancePages {
         return .redirect(appliesAgain ? .register : .login, cookie: "")
     }
 
-    func logIn(_ values: FormValues, seen: String?) async throws -> PortalAnswer {
+    /// - Parameter previous: the browser's session, which must not outlive its replaced cookie.
+    func logIn(_ values: FormValues, seen: String?, replacing previous: String?) async throws
+        -> PortalAnswer
+    {
         let name = values["login"].lowercased()
         let problem: Phrase
         switch try await authenticator.logIn(name, values.exact("password"), seen: seen) {
         case .in(let cookie):
+            if let previous { try await authenticator.logOut(previous) }
             return resume(values, cookie: cookie, seen: authenticator.mark(of: name))
         case .code(let cookie):
+            if let previous { try await authenticator.logOut(previous) }
             return .page(
                 LoginView(values: values).code, cookie: cookie, seen: authenticator.mark(of: name))
         case .wrong: problem = Phrase("Incorrect name or password.")
