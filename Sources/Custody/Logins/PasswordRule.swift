@@ -9,6 +9,8 @@ package enum PasswordRule {
     package static let hint = Phrase("At least 15 characters; a few words will do.")
     /// 10¹⁰ guesses, which is zxcvbn's best score.
     private static let leastBits = 33.2
+    /// An attacker of this portal would try these as early as the user's name.
+    private static let productWords: [String] = ["drec", "d-rec", "portal", "solar", "certificate"]
 
     /// - Parameter names: the user's login and name, which an attacker would try first.
     /// - Returns: nil for a good password.
@@ -21,7 +23,7 @@ package enum PasswordRule {
                 "It has {count} character: use 15 to 256.",
                 plural: "It has {count} characters: use 15 to 256.", count: password.count)
         }
-        guard bits(of: password, names) < leastBits else { return nil }
+        guard bits(of: password, names + productWords) < leastBits else { return nil }
         return Phrase(
             "This password is easy to guess. Use several unrelated words, and not your name.")
     }
