@@ -54,6 +54,7 @@ extension NodeRunner {
         let router: Router<BasicRequestContext> = ports.router(
             for: .portal,
             portal: .init { try await EndpointRoutes.sender(of: $0, services, settings) })
+        router.add(middleware: DenialLog(logger: logger))
         Program.portalPages?.add(router, services, settings)
         let platform: PlatformService = EndpointRoutes.add(
             to: router, services, settings, chain: chain)

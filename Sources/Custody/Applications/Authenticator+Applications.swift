@@ -193,7 +193,10 @@ extension Authenticator {
     ) async throws -> String {
         guard let takeover = SigningKey(seed: code),
             try await client.find(.account(account))?.takeoverKey == takeover.publicKey
-        else { throw Refusal.codeUnknown }
+        else {
+            log("recovery of \(account) failed", credentials.login)
+            throw Refusal.codeUnknown
+        }
         let key = try KeyFile.random()
         let next = try KeyFile.random()
         // Stored before signing, so that a crash in between loses no key.

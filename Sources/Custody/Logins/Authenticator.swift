@@ -255,6 +255,9 @@ package struct Authenticator: Sendable {
 
     package func logOut(_ cookie: String) async throws {
         guard let secret = [UInt8](hex: cookie) else { return }
-        try await store.end(Authenticator.halves(of: secret).id)
+        let id: [UInt8] = Authenticator.halves(of: secret).id
+        let session: PortalStore.Session? = try await store.session(id, at: context.clock.seconds)
+        try await store.end(id)
+        if let session { log("logout", session.login) }
     }
 }
