@@ -46,6 +46,9 @@ class ServiceFileTests(unittest.TestCase):
         self.assertGreaterEqual(int(settings["RestartSec"]), 5)
         self.assertIn("64", settings["RestartPreventExitStatus"].split())
 
+    def test_the_unit_writes_no_core_dumps(self):
+        self.assertEqual(re.findall(r"^LimitCORE=(.*)$", read("Network", "drec-node.service"), re.M), ["0"])
+
 
 class StartTests(unittest.TestCase):
     def test_systemd_hears_of_a_node_when_it_can_be_asked(self):
