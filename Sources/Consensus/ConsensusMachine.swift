@@ -17,11 +17,11 @@ package struct ConsensusMachine: Sendable {
     /// Index of the own key in the committee.
     package internal(set) var ownIndex: Int?
     /// No block is voted for up to this position, after votes may have been lost (D5).
-    var signsAbove: Position?
+    package internal(set) var signsAbove: Position?
     /// The last view in which others may have forgotten a vote, as they say, by index.
     var forgotten: [Int: View] = [:]
     /// The operator's, where own votes were lost.
-    let word: ResumptionWord?
+    package let word: ResumptionWord?
 
     /// The view that is worked on; it only grows (C1).
     package internal(set) var current: View

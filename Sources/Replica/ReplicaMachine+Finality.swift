@@ -126,6 +126,7 @@ extension ReplicaMachine {
             !consensus.isBehind,
             let committee = chain.authorities.committee(deviations: committeeDeviations)
         else { return }
+        pauseAtBoundary()
         building = nil
         checking = nil
         certifying = []

@@ -51,11 +51,16 @@ extension ReplicaMachine {
             throw .stateWithoutAuthorities
         }
         let own = signer.flatMap { committee.index(of: $0.publicKey) }
-        let isSilent =
+        let hasLostVotes =
             own != nil
             ? ReplicaMachine.hasLostVotes(memory, records: records, head: chain.head)
             // It may have had a seat in an epoch that this chain has not come to.
             : signer != nil && memory == .lost
+        // A crash may come between writing the boundary and storing the pause that follows it.
+        let pausesAtBoundary =
+            committee.epoch != chain.head.epoch
+            && SigningPause.outlasts(chain.head, signsAbove: memory.floor)
+        let isSilent = hasLostVotes || pausesAtBoundary
         self.chain = chain
         committeeDeviations = deviations
         pool = Mempool(
@@ -69,7 +74,7 @@ extension ReplicaMachine {
         consensus = ConsensusMachine(
             start: ReplicaMachine.start(start, committee), parameters: parameters,
             signer: signer,
-            signsAbove: isSilent ? Position(epoch: Epoch(.max), view: View(.max)) : memory.floor,
+            signsAbove: isSilent ? SigningPause.everyView : memory.floor,
             word: word,
             records: records)
         for block in blocks where block.header.height > chain.head.height.rawValue {

@@ -1,4 +1,5 @@
 import Consensus
+import Ledger
 import Primitives
 
 /// D5: an authority whose own votes may have been lost signs nothing until it knows a view that it
@@ -12,6 +13,18 @@ struct SigningPause: Sendable {
     fileprivate var told: SigningObstacle?
 
     init(word: ResumptionWord?) { self.word = word }
+
+    /// A position above every view, so that nothing is signed.
+    static var everyView: Position { Position(epoch: Epoch(.max), view: View(.max)) }
+
+    /// Whether lost votes may include some of the epoch after a boundary.
+    ///
+    /// A boundary within the views of the lost votes may have been final before the loss. This
+    /// authority may then have voted in the next epoch, which the peers' views did not show.
+    static func outlasts(_ boundary: ChainHead, signsAbove: Position?) -> Bool {
+        guard let signsAbove else { return false }
+        return signsAbove.epoch == boundary.epoch && boundary.view <= signsAbove.view
+    }
 
     mutating func forgetHeard() { heard.removeAll() }
 
@@ -94,6 +107,14 @@ extension ReplicaMachine {
         let obstacle = silence?.obstacle(consensus, isBehind: false) ?? .unheard([])
         silence?.told = obstacle
         effects.append(.report(.signsNothing(obstacle)))
+    }
+
+    /// Stops signing before the next epoch starts, if votes of that epoch may have been lost too.
+    mutating func pauseAtBoundary() {
+        guard SigningPause.outlasts(head, signsAbove: consensus.signsAbove) else { return }
+        silence = SigningPause(word: consensus.word)
+        reportSilence()
+        tell(.maySign(above: SigningPause.everyView))
     }
 
     /// Begins to sign again where nothing stands against it, and says what does.
