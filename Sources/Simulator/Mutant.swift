@@ -17,6 +17,11 @@ package struct Mutant: Sendable {
 
     /// The same network and weather with the bug or without it.
     package func verdict(seed: UInt64, isMutant: Bool) throws -> SimulationResult {
+        try Simulation(scenario(seed: seed, isMutant: isMutant)).run()
+    }
+
+    /// The scenario in which the bug shows.
+    package func scenario(seed: UInt64, isMutant: Bool) -> Scenario {
         var scenario = Scenario(calm: members, seed: seed)
         change(&scenario)
         if isMutant {
@@ -24,7 +29,7 @@ package struct Mutant: Sendable {
             scenario.replicaDeviations = replicaDeviations
             scenario.deviant = deviant
         }
-        return try Simulation(scenario).run()
+        return scenario
     }
 
     /// The first run that is faulty under one of the rules with the bug; nil where none is.

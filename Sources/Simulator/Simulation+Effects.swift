@@ -32,6 +32,7 @@ extension Simulation {
             if !effect.isPersist, !settleRecords(index) { return nil }
             if !effect.isWrite, !settleBlocks(index, &written) { return nil }
             if dies(index) { return nil }
+            recordStep(effect, index)
             switch effect {
             case .persist(let record): node.disk.write(record)
             case .write(let block): node.disk.write(distorted(block, index))
@@ -97,6 +98,7 @@ extension Simulation {
         }
         guard isHonest(index) else { return true }
         for case .consensus(let record) in fresh {
+            recordStep(ModelStep(.store, node: index, record))
             auditor.synced(record.message.bytes, by: index)
         }
         return true
@@ -106,6 +108,7 @@ extension Simulation {
         let blocks = nodes[index].disk.commit()
         for block in blocks {
             say("node \(index) writes \(block.header.height) view \(block.header.view)")
+            recordCommit(block, index)
             if scenario.crashPoint?.isAtBoundary == true { watchBoundary(index) }
             guard isHonest(index), !omits(block, index) else { continue }
             auditor.committed(
@@ -202,6 +205,7 @@ extension Simulation {
 
     func utter(_ message: PeerMessage, from index: Int, to others: [Int]) {
         guard !others.isEmpty else { return }
+        recordSending(message, index)
         let bytes = message.bytes
         if isHonest(index) { auditor.sent(bytes, by: index) }
         for other in others { transmit(.message(bytes, from: index), from: index, to: other) }

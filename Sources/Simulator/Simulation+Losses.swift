@@ -57,6 +57,7 @@ extension Simulation {
         nodes[index].disk.memory = .lost
         if damagedNode == index { damagedNode = nil }
         auditor.wiped(index)
+        recordStep(ModelStep(.lose, node: index))
     }
 
     /// So many lose their disks that they could have made blocks final among themselves. The plain

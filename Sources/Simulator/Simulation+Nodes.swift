@@ -26,6 +26,7 @@ extension Simulation {
         }
         node.life += 1
         say("node \(index) begins at height \(node.disk.head.height)")
+        recordStart(index)
         try tell(.started, index)
         for other in nodes.indices where other != index && nodes[other].isRunning {
             connect(index, other)

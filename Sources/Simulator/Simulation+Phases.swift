@@ -44,7 +44,7 @@ extension Simulation {
         try finishAudit()
     }
 
-    private func endureChaos() throws {
+    func endureChaos() throws {
         let pause = scenario.chaosMilliseconds / UInt64(max(1, scenario.submissions))
         for turn in 0..<UInt64(scenario.submissions) {
             schedule(at: now + turn * pause + numbers.below(pause), -1, .clientTurn)

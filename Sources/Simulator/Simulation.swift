@@ -43,6 +43,8 @@ package final class Simulation {
     package internal(set) var messageCount = 0
     /// Called with a line for each thing that happens, to look at a run.
     package var narrator: ((String) -> Void)?
+    /// The steps for the model of consensus; nil unless they are recorded.
+    var steps: [ModelStep]?
 
     package init(_ scenario: Scenario) throws {
         self.scenario = scenario

@@ -31,6 +31,9 @@ struct Simulate: AsyncParsableCommand {
     var mutants = false
     @Flag(help: "Print each run's digest.") var verbose = false
     @Flag(help: "Print all that happens.") var trace = false
+    @Flag(help: "Print one seed's steps for the model of consensus, as lines of JSON.")
+    var modelSteps = false
+    @Option(help: "With --model-steps: switch on the bug of this name.") var mutant: String?
 
     func validate() throws {
         guard [seed != nil, seeds != nil, mutants].count(where: \.self) == 1 else {
@@ -44,10 +47,17 @@ struct Simulate: AsyncParsableCommand {
             throw ValidationError("There is no fault '\(unknown)'.")
         }
         guard (1...64).contains(jobs) else { throw ValidationError("--jobs is 1 to 64.") }
+        if modelSteps, seed == nil { throw ValidationError("--model-steps needs --seed.") }
+        guard let mutant else { return }
+        guard modelSteps else { throw ValidationError("--mutant needs --model-steps.") }
+        guard Mutant.all.contains(where: { $0.name == mutant }) else {
+            throw ValidationError("There is no mutant '\(mutant)'.")
+        }
     }
 
     func run() async throws {
         if mutants { return try runMutants() }
+        if modelSteps, let seed { return try printModelSteps(seed: seed) }
         let all = seed.map { $0...$0 } ?? seeds?.range ?? 1...1
         let clock = ContinuousClock()
         let start = clock.now
@@ -57,6 +67,18 @@ struct Simulate: AsyncParsableCommand {
             "\(summary.runs) runs, \(summary.failures) failed, \(summary.events) events, "
                 + "\(summary.blocks) blocks, \(seconds) s")
         guard summary.failures == 0 else { throw ExitCode(1) }
+    }
+
+    private func printModelSteps(seed: UInt64) throws {
+        let bug: Mutant? = Mutant.all.first { $0.name == mutant }
+        var scenario = bug?.scenario(seed: seed, isMutant: true) ?? Scenario(modelled: seed)
+        if let steps { scenario.chaosMilliseconds = steps }
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        for step in try Simulation(scenario).modelSteps() {
+            let line: Data = try encoder.encode(step)
+            print(String(decoding: line, as: UTF8.self))
+        }
     }
 
     private func runMutants() throws {
