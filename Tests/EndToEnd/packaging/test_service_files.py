@@ -1,5 +1,6 @@
 """What the files that run a node as a service, and the manual's steps beside them, have to hold."""
 
+import hashlib
 import os
 import re
 import shutil
@@ -29,9 +30,15 @@ class ServiceFileTests(unittest.TestCase):
 
     def test_the_image_is_given_what_the_package_is_made_of(self):
         given = set(re.findall(r"^!([\w.]+)", read(".dockerignore"), re.M))
-        taken = set(re.findall(r'"\$root/(\w[\w.]*)', read("Network", "package")))
+        scripts = read("Network", "package") + read("Network", "Debian", "pack")
+        taken = set(re.findall(r'"\$root"?/(\w[\w.]*)', scripts))
         self.assertGreater(len(taken), 2)
         self.assertLessEqual(taken, given)
+
+    def test_the_settings_file_is_as_released(self):
+        # After any change, dpkg stops the upgrade with a question for each operator who has edited the file.
+        digest = hashlib.sha256(read("Network", "Debian", "node.env").encode()).hexdigest()
+        self.assertEqual(digest, "fcce49f475d08f9f3846d2fc45e142a31ac7e209acf23901093ee21a783c0181")
 
     def test_containers_are_open_to_this_machine_alone_until_somebody_says_more(self):
         ports = re.findall(r'"([^"]+):\d+:\d+"', read("Docker", "compose.yaml"))
