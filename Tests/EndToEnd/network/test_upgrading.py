@@ -3,8 +3,10 @@
 `Tests/run --upgrade-from` runs the tests that need two programs, and names the older one in DREC_OLDER.
 """
 
+import concurrent.futures
 import json
 import os
+import re
 import signal
 import threading
 import unittest
@@ -15,10 +17,13 @@ import pytest
 from harness import processes
 from harness.processes import poll
 from harness.settings import DREC
+from harness.transfer_load import TransferLoad
 
 pytestmark = pytest.mark.heavy
 
 OLDER = os.environ.get("DREC_OLDER", "")
+#: Each running node acknowledges this many transfers after each step of an upgrade.
+TRANSFERS_PER_STEP = 15
 
 
 def version(program):
@@ -51,7 +56,7 @@ class Network:
     def stop(self, index):
         node = self.nodes.pop(index)
         node.send_signal(signal.SIGTERM)
-        node.wait(timeout=processes.PATIENCE)
+        return node.wait(timeout=processes.PATIENCE)
 
     def replace(self, index, program):
         self.stop(index)
@@ -62,6 +67,16 @@ class Network:
         address = f"http://127.0.0.1:{self.public[index] + port}{path}"
         with urllib.request.urlopen(address, timeout=10) as answer:
             return json.load(answer)
+
+    def items(self, index, path):
+        """The items of a list, over all its pages. The path ends with ? or &."""
+        cursor = ""
+        while True:
+            page = self.get(index, f"{path}limit=200{cursor}")
+            yield from page["items"]
+            if not page["next"]:
+                return
+            cursor = f"&cursor={page['next']}"
 
     def is_ready(self):
         try:
@@ -180,9 +195,7 @@ class UpgradeTests(unittest.TestCase):
                 written.append(network.account(OLDER, f"meanwhile-{len(written)}", node=3))
 
         # Somebody writes by the node that stays while the others are replaced.
-        writer = threading.Thread(target=write)
-        writer.start()
-        self.addCleanup(writer.join)
+        writer = self.enterContext(concurrent.futures.ThreadPoolExecutor(1)).submit(write)
         self.addCleanup(over.set)
         for index in range(3):
             network.replace(index, DREC)
@@ -198,7 +211,7 @@ class UpgradeTests(unittest.TestCase):
             self.assertIn(f"would stop authority-3 ({older}): install drec {version(DREC)}", refused.stderr)
         self.assertEqual(network.rules(), older_rules)
         over.set()
-        writer.join()
+        writer.result()
         self.assertGreater(len(written), 3)
         network.replace(3, DREC)
         network.await_connected()
@@ -208,6 +221,50 @@ class UpgradeTests(unittest.TestCase):
         self.withdraw(network, "solar", account)
         self.assertEqual(network.get(3, "/v1/totals")["accounts"], accounts + 6 + len(written))
         network.await_ready()
+
+    def prepare_load(self, network):
+        """Issues 100,000 D-RECs, which is the most that the load can transfer."""
+        seller = network.account(OLDER, "solar")
+        network.account(OLDER, "buyer")
+        self.device(OLDER, network, "solar", seller)
+        path = os.path.join(network.folder, "reads.csv")
+        with open(path, "w", encoding="utf-8") as file:
+            file.write("device,start,end,wh\n")
+            file.writelines(f"ROOF,2025-{month:02}-01,2025-{month:02}-28,10000000\n" for month in range(1, 11))
+        issued = network.own(OLDER, "solar", seller, "reads", "submit", path)
+        self.assertEqual(issued.returncode, 0, issued.stdout + issued.stderr)
+        network.await_ready()
+        return TransferLoad(
+            ports=[port + 1 for port in network.public], network_hash=network.get(0, "/v1/status")["network"]["hash"],
+            key_file=os.path.join(network.net, "keys", "solar.key"),
+            project=int(re.search(r"minted DREC(\d+)", issued.stdout)[1]), vintage=2025)
+
+    @pytest.mark.upgrade
+    def test_a_rolling_upgrade_under_load_applies_each_transfer_once(self):
+        network = Network(OLDER)
+        with self.prepare_load(network) as load:
+            load.await_more(TRANSFERS_PER_STEP, load.ports)
+            for index, port in enumerate(load.ports):
+                self.assertEqual(network.stop(index), 0)
+                # Each block now needs the votes of all three, whichever programs they run.
+                load.await_more(TRANSFERS_PER_STEP, set(load.ports) - {port})
+                network.start(index, DREC)
+                load.await_more(TRANSFERS_PER_STEP, load.ports)
+            network.await_connected()
+            switched = network.set_rules(network.known_rules(0))
+            self.assertEqual(switched.returncode, 0, switched.stderr)
+            load.await_more(TRANSFERS_PER_STEP, load.ports)
+        network.await_ready()
+        self.assertEqual(network.rules(), network.known_rules(0))
+        self.assertEqual(len(load.final), load.sent)
+        for index in range(4):
+            recorded = [(one["id"], one["entry"]) for one in network.items(index, "/v1/transactions?action=trade&")]
+            self.assertCountEqual(recorded, [(one.id, one.entry) for one in load.final])
+            self.assertEqual(sum(lot["kilowattHours"] for lot in network.items(index, "/v1/lots?owner=A3&")), load.sent)
+        resent = sum(one.attempts > 1 for one in load.final)
+        self.assertGreater(resent, 0)
+        print(f"{version(OLDER)} to {version(DREC)}: {load.sent} transfers sent and on all four nodes, {resent} sent "
+              f"again to another node, the slowest final after {max(one.seconds for one in load.final):.1f} s")
 
     @pytest.mark.upgrade
     def test_rules_pass_an_older_node_by_and_its_next_program_catches_up(self):
