@@ -21,20 +21,23 @@ WORKDIR /source
 COPY . .
 # What `drec --version` calls it; git's directory is not here.
 ARG DREC_COMMIT=
-# What was fetched and built is kept for the next build of the image.
-RUN --mount=type=cache,target=/source/.build-static Network/package --into /package
+# What was fetched and built is kept for the next build of the image. bubblewrap cannot run in a container.
+RUN --mount=type=cache,target=/source/.build-static Network/package --no-sandbox --into /package
 
+# The pattern leaves out drec-dbgsym, here and below.
 FROM scratch AS package
-COPY --from=program /package/ /
+COPY --from=program /package/drec_*.deb /
 
 FROM ${RUNTIME_IMAGE}
 # The user has this number in every image, since volumes belong to it.
+# Debian's slim image drops documents, which here include the licences and the bill of materials.
 # hadolint ignore=DL3008
 RUN --mount=type=bind,from=package,target=/package \
     useradd --uid 10001 --user-group --no-create-home --home-dir /var/lib/drec \
         --shell /usr/sbin/nologin drec \
     && apt-get update -q \
-    && DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends /package/drec_*.deb \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends \
+        -o 'Dpkg::Options::=--path-include=/usr/share/doc/drec/*' /package/drec_*.deb \
     && rm -rf /var/lib/apt/lists/* \
     && install -d -o drec -g drec -m 0700 /var/lib/found
 COPY Docker/ready /usr/local/bin/drec-ready
