@@ -27,10 +27,12 @@ Transfer = collections.namedtuple("Transfer", "id entry attempts seconds")
 
 
 class TransferLoad:
-    """Moves the D-RECs of one series from A2 to A3 while it is entered, with one client for each member port."""
+    """Moves the D-RECs of one series to the buyer while it is entered, with one client for each member port."""
 
-    def __init__(self, ports, network_hash, key_file, project, vintage):
+    def __init__(self, ports, network_hash, key_file, seller, buyer, project, vintage):
         self.ports = ports
+        self.seller = int(seller[1:])
+        self.buyer = int(buyer[1:])
         self.network = bytes.fromhex(network_hash)
         self.key = nacl.signing.SigningKey(bytes.fromhex(json.loads(pathlib.Path(key_file).read_text())["seed"]))
         self.series = field(1, project) + field(2, vintage)
@@ -88,8 +90,8 @@ class TransferLoad:
                 self.changed.notify_all()
 
     def send(self, serial, ports):
-        action = field(1, self.series + field(3, serial) + field(4, serial)) + field(2, 3)
-        body = field(1, 1) + field(2, self.network) + field(3, 2)
+        action = field(1, self.series + field(3, serial) + field(4, serial)) + field(2, self.buyer)
+        body = field(1, 1) + field(2, self.network) + field(3, self.seller)
         body += field(4, field(1, bytes(self.key.verify_key)) + field(2, FIRST_NONCE + serial))
         body += field(5, int(time.time()) + 3_600) + field(6, 1) + field(TRADE, action)
         signed = tagged("transaction", body)

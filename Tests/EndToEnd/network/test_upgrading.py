@@ -225,7 +225,7 @@ class UpgradeTests(unittest.TestCase):
     def prepare_load(self, network):
         """Issues 100,000 D-RECs, which is the most that the load can transfer."""
         seller = network.account(OLDER, "solar")
-        network.account(OLDER, "buyer")
+        buyer = network.account(OLDER, "buyer")
         self.device(OLDER, network, "solar", seller)
         path = os.path.join(network.folder, "reads.csv")
         with open(path, "w", encoding="utf-8") as file:
@@ -236,7 +236,7 @@ class UpgradeTests(unittest.TestCase):
         network.await_ready()
         return TransferLoad(
             ports=[port + 1 for port in network.public], network_hash=network.get(0, "/v1/status")["network"]["hash"],
-            key_file=os.path.join(network.net, "keys", "solar.key"),
+            key_file=os.path.join(network.net, "keys", "solar.key"), seller=seller, buyer=buyer,
             project=int(re.search(r"minted DREC(\d+)", issued.stdout)[1]), vintage=2025)
 
     @pytest.mark.upgrade
@@ -260,7 +260,8 @@ class UpgradeTests(unittest.TestCase):
         for index in range(4):
             recorded = [(one["id"], one["entry"]) for one in network.items(index, "/v1/transactions?action=trade&")]
             self.assertCountEqual(recorded, [(one.id, one.entry) for one in load.final])
-            self.assertEqual(sum(lot["kilowattHours"] for lot in network.items(index, "/v1/lots?owner=A3&")), load.sent)
+            lots = network.items(index, f"/v1/lots?owner=A{load.buyer}&")
+            self.assertEqual(sum(lot["kilowattHours"] for lot in lots), load.sent)
         resent = sum(one.attempts > 1 for one in load.final)
         self.assertGreater(resent, 0)
         print(f"{version(OLDER)} to {version(DREC)}: {load.sent} transfers sent and on all four nodes, {resent} sent "

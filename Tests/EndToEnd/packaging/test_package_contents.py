@@ -64,8 +64,8 @@ class TestContents:
     def test_lintian_has_no_complaint_without_a_reason(self, package):
         require_tools("lintian")
         excused = [] if READY_PACKAGE else ["--suppress-tags", ",".join(TRIAL_TAGS)]
-        print(output("lintian", "--no-cfg", "--allow-root", "--fail-on=error,warning", "--show-overrides", *excused,
-                     package, symbols_of(package), timeout=3 * PATIENCE))
+        output("lintian", "--no-cfg", "--allow-root", "--fail-on=error,warning", *excused,
+               package, symbols_of(package), timeout=3 * PATIENCE)
 
 
 def copy_inputs(clone):
