@@ -36,8 +36,6 @@ rebuild_and_compare() {
     [[ $published != "$clone"/* ]] || fail "The rebuild empties $clone: move the package elsewhere."
     commit=$(git_here rev-parse HEAD 2>/dev/null) || fail "$root is not a git clone: clone the repository first."
     echo "Rebuilding commit $commit in $clone" >&2
-    # shellcheck disable=SC2034  # interrupts.sh prints it
-    interrupt_message="Interrupted: the next comparison starts from nothing again."
     rm -rf -- "$clone"
     git_here clone --quiet --no-checkout --config core.autocrlf=false . "$clone"
     git -C "$clone" checkout --quiet --detach "$commit"
