@@ -109,8 +109,7 @@ class Numbering:
         if node in self.restored:
             node += KEYS
         match step:
-            # The first view of an epoch is entered with the commit of the boundary.
-            case {"action": "liar" | "block"} | {"action": "enter", "view": 1}:
+            case {"action": "liar" | "block"}:
                 return
             case {"action": "committee"}:
                 for seat, key in enumerate(step["members"]):

@@ -45,8 +45,18 @@ inline replayVote(n, e, v, s) {
 /* A final block is as good a parent as a notarized one (C2). */
 #define AS_PARENT(s) (KIND(s) == FINALIZED -> (s) - WIDTH : (s))
 
+/* The next epoch starts on a boundary that the node has written. */
+inline replayCrossing(n) {
+    REQUIRE("epoch", MAY_CROSS(n) && head[n] == base[epoch[n] + 1]);
+    cross(n)
+}
+
 /* Stored certificates may take a node further than its votes do, but never less far. */
 inline replayStart(n, e, v) {
+    if
+    :: e > epoch[n] -> replayCrossing(n)
+    :: else
+    fi;
     restart(n);
     for (i : ROW(n, 0, 0) .. ROW(n + 1, 0, 0) - 1) {
         held[i] = storedCertificates[i];
@@ -62,11 +72,7 @@ inline replayCommit(n, b) {
     REQUIRE("commit", b <= tip && upper == lower && parent[b] == head[n]);
     head[n] = b;
     ADD(held, n, EPOCH_OF(b), VIEW_OF(b), NOTARIZE(VARIANT(b)));
-    ADD(storedCertificates, n, EPOCH_OF(b), VIEW_OF(b), NOTARIZE(VARIANT(b)));
-    if
-    :: isBoundary[b] -> REQUIRE("epoch", MAY_CROSS(n)); cross(n)
-    :: else
-    fi
+    ADD(storedCertificates, n, EPOCH_OF(b), VIEW_OF(b), NOTARIZE(VARIANT(b)))
 }
 
 inline replay(n, e, v, s) {
@@ -87,7 +93,8 @@ inline replay(n, e, v, s) {
     :: action == DO_KEEP ->
         REQUIRE("store", HOLDS(n, e, v, AS_PARENT(s)));
         ADD(storedCertificates, n, e, v, AS_PARENT(s))
-    :: action == DO_ENTER -> REQUIRE("enter", MAY_ENTER(n, v)); enter(n, v)
+    :: action == DO_ENTER && v == 1 -> replayCrossing(n)
+    :: action == DO_ENTER && v != 1 -> REQUIRE("enter", MAY_ENTER(n, v)); enter(n, v)
     :: action == DO_START -> replayStart(n, e, v)
     :: action == DO_COMMIT -> replayCommit(n, what)
     :: action == DO_LOSE -> loseDisks()
