@@ -69,9 +69,9 @@ struct ReleaseCommand: AsyncParsableCommand {
                 signatures.isEmpty ? try ReleaseSignature.paths(beside: file) : signatures
             let signers: ReleaseSigners = try await ReleaseSigners(asking: node.client)
             // A stalled node may need this very package, so its operator decides.
-            if let reason = signers.status.notReadyBecause {
+            if let reason = signers.staleBecause {
                 try question.ask(
-                    "The node is not ready (\(reason)). The check would count the members of "
+                    "The node may be behind (\(reason)). The check would count the members of "
                         + "\(signers.status.headTime.timestamp), who may have changed since.",
                     mustBeAnswered: true)
             }

@@ -21,6 +21,14 @@ struct ReleaseSigners {
 
     var quorum: Int { Quorum.size(among: seats.count) }
 
+    /// Why the node may have missed a change of members or keys. One that is cut off stays ready.
+    var staleBecause: String? {
+        if let reason = status.notReadyBecause { return reason }
+        if let warning = status.warning { return warning }
+        let dayAfterHead: UInt64 = status.headTime.timestamp.rawValue + 86_400
+        return WallClock.command.now.rawValue > dayAfterHead ? "no block for over a day" : nil
+    }
+
     /// Why a signature does not count for a package; nil if it does.
     func refusal(of signature: ReleaseSignature, for sha256: Digest) async throws -> String? {
         guard signature.network == status.network.hash else {

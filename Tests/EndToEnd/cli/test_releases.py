@@ -8,12 +8,14 @@ import re
 import shutil
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from nacl.signing import SigningKey
 
 from harness import processes
 from harness.cluster import Network
 from harness.processes import poll
+from harness.settings import DREC, ROOT
 
 
 class ReleaseCase(unittest.TestCase):
@@ -97,7 +99,7 @@ class SignatureTests(ReleaseCase):
     def test_a_member_counts_once_whatever_its_keys(self):
         second = self.package.with_name("second.key")
         self.drec("key", "new", second)
-        self.drec("account", "keys", "add", second, *self.acting(2))
+        self.drec("account", "keys", "add", second, "--roles", "admin", *self.acting(2))
         self.signature(2).rename(f"{self.package}.first.sig")
         self.sign(2, second)
         self.assert_refused("A2 is already counted")
@@ -142,6 +144,15 @@ class SignatureTests(ReleaseCase):
         self.sign(4)
         self.check()
 
+    def test_an_old_last_block_needs_confirmation(self):
+        self.sign(3)
+        clock = self.package.with_name("clock.so")
+        processes.run(["cc", "-shared", "-fPIC", "-o", clock, f"{ROOT}/Tests/EndToEnd/harness/later_clock.c"], check=True)
+        # LD_PRELOAD cannot name a path with a space.
+        later = {"LD_LIBRARY_PATH": str(clock.parent), "LD_PRELOAD": clock.name, "CLOCK_OFFSET": str(25 * 3_600)}
+        with mock.patch.object(self.network, "environment", later):
+            self.assertIn("no block for over a day", self.check(code=64).stderr)
+
     def test_wrong_files_are_named(self):
         self.sign(3)
         self.assertIn("already exists", self.sign(3, code=2).stderr)
@@ -168,10 +179,14 @@ class MembershipTests(ReleaseCase):
         self.assertIn("3 of 3 seats", self.check().stdout)
 
         # A node that is cut off would not know of another such change.
-        for node in self.network.nodes:
+        for node in self.network.nodes[1:]:
             node.kill()
-        self.check(code=2)
-        self.node.start()
-        self.assertFalse(self.node.await_status()["ready"])
+        waiting = processes.start([
+            DREC, "parameters", "set", "--day-factor-ppm", "1600000", *self.acting(1),
+            "--public", f"http://127.0.0.1:{self.node.public}", "--member", f"http://127.0.0.1:{self.node.member}"])
+        poll(self.node.account, lambda: self.node.await_status()["warning"])
+        waiting.kill()
         self.assertIn("may have changed since", self.check(code=64).stderr)
         self.check("--yes")
+        self.node.kill()
+        self.check(code=2)
