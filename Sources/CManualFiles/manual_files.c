@@ -72,6 +72,9 @@ static const unsigned char archive_format_md[] = {
 static const unsigned char claim_format_md[] = {
 #embed "../drec/Manual/Internals/Claim-format.md"
 };
+static const unsigned char consensus_model_md[] = {
+#embed "../drec/Manual/Internals/Consensus-model.md"
+};
 static const unsigned char contributing_md[] = {
 #embed "../drec/Manual/Internals/Contributing.md"
 };
@@ -80,6 +83,9 @@ static const unsigned char inspection_format_md[] = {
 };
 static const unsigned char proof_format_md[] = {
 #embed "../drec/Manual/Internals/Proof-format.md"
+};
+static const unsigned char reproducible_builds_md[] = {
+#embed "../drec/Manual/Internals/Reproducible-builds.md"
 };
 static const unsigned char translating_md[] = {
 #embed "../drec/Manual/Internals/Translating.md"
@@ -131,6 +137,9 @@ static const unsigned char readme_md[] = {
 };
 static const unsigned char recalls_md[] = {
 #embed "../drec/Manual/Recalls.md"
+};
+static const unsigned char asvs_md[] = {
+#embed "../drec/Manual/Reference/ASVS.md"
 };
 static const unsigned char approval_rules_md[] = {
 #embed "../drec/Manual/Reference/Approval-rules.md"
@@ -219,6 +228,9 @@ static const unsigned char notification_kinds_md[] = {
 static const unsigned char oversight_md[] = {
 #embed "../drec/Manual/Reference/Oversight.md"
 };
+static const unsigned char package_md[] = {
+#embed "../drec/Manual/Reference/Package.md"
+};
 static const unsigned char partner_databases_md[] = {
 #embed "../drec/Manual/Reference/Partner-databases.md"
 };
@@ -288,6 +300,9 @@ static const unsigned char who_can_sign_md[] = {
 static const unsigned char registry_certificates_md[] = {
 #embed "../drec/Manual/Registry-certificates.md"
 };
+static const unsigned char releases_md[] = {
+#embed "../drec/Manual/Releases.md"
+};
 static const unsigned char reservations_md[] = {
 #embed "../drec/Manual/Reservations.md"
 };
@@ -296,6 +311,9 @@ static const unsigned char reviews_md[] = {
 };
 static const unsigned char sales_md[] = {
 #embed "../drec/Manual/Sales.md"
+};
+static const unsigned char security_md[] = {
+#embed "../drec/Manual/Security.md"
 };
 static const unsigned char sources_md[] = {
 #embed "../drec/Manual/Sources.md"
@@ -346,9 +364,11 @@ static const drec_manual_file files[] = {
     {"Architecture.md", architecture_md, sizeof architecture_md},
     {"Archive-format.md", archive_format_md, sizeof archive_format_md},
     {"Claim-format.md", claim_format_md, sizeof claim_format_md},
+    {"Consensus-model.md", consensus_model_md, sizeof consensus_model_md},
     {"Contributing.md", contributing_md, sizeof contributing_md},
     {"Inspection-format.md", inspection_format_md, sizeof inspection_format_md},
     {"Proof-format.md", proof_format_md, sizeof proof_format_md},
+    {"Reproducible-builds.md", reproducible_builds_md, sizeof reproducible_builds_md},
     {"Translating.md", translating_md, sizeof translating_md},
     {"Meter-readings.md", meter_readings_md, sizeof meter_readings_md},
     {"Monitoring.md", monitoring_md, sizeof monitoring_md},
@@ -366,6 +386,7 @@ static const drec_manual_file files[] = {
     {"Portal.md", portal_md, sizeof portal_md},
     {"README.md", readme_md, sizeof readme_md},
     {"Recalls.md", recalls_md, sizeof recalls_md},
+    {"ASVS.md", asvs_md, sizeof asvs_md},
     {"Approval-rules.md", approval_rules_md, sizeof approval_rules_md},
     {"Archive-queries.md", archive_queries_md, sizeof archive_queries_md},
     {"Attestation-rules.md", attestation_rules_md, sizeof attestation_rules_md},
@@ -395,6 +416,7 @@ static const drec_manual_file files[] = {
     {"Node-messages.md", node_messages_md, sizeof node_messages_md},
     {"Notification-kinds.md", notification_kinds_md, sizeof notification_kinds_md},
     {"Oversight.md", oversight_md, sizeof oversight_md},
+    {"Package.md", package_md, sizeof package_md},
     {"Partner-databases.md", partner_databases_md, sizeof partner_databases_md},
     {"Payments.md", payments_md, sizeof payments_md},
     {"Performance.md", performance_md, sizeof performance_md},
@@ -418,9 +440,11 @@ static const drec_manual_file files[] = {
     {"Vendor-sources.md", vendor_sources_md, sizeof vendor_sources_md},
     {"Who-can-sign.md", who_can_sign_md, sizeof who_can_sign_md},
     {"Registry-certificates.md", registry_certificates_md, sizeof registry_certificates_md},
+    {"Releases.md", releases_md, sizeof releases_md},
     {"Reservations.md", reservations_md, sizeof reservations_md},
     {"Reviews.md", reviews_md, sizeof reviews_md},
     {"Sales.md", sales_md, sizeof sales_md},
+    {"Security.md", security_md, sizeof security_md},
     {"Sources.md", sources_md, sizeof sources_md},
     {"Transfer-and-redeem.md", transfer_and_redeem_md, sizeof transfer_and_redeem_md},
     {"Troubleshooting.md", troubleshooting_md, sizeof troubleshooting_md},
