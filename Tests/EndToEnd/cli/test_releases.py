@@ -14,8 +14,9 @@ from nacl.signing import SigningKey
 
 from harness import processes
 from harness.cluster import Network
+from harness.kill_steps import build_library
 from harness.processes import poll
-from harness.settings import DREC, ROOT
+from harness.settings import DREC
 
 
 class ReleaseCase(unittest.TestCase):
@@ -146,10 +147,7 @@ class SignatureTests(ReleaseCase):
 
     def test_an_old_last_block_needs_confirmation(self):
         self.sign(3)
-        clock = self.package.with_name("clock.so")
-        processes.run(["cc", "-shared", "-fPIC", "-o", clock, f"{ROOT}/Tests/EndToEnd/harness/later_clock.c"], check=True)
-        # LD_PRELOAD cannot name a path with a space.
-        later = {"LD_LIBRARY_PATH": str(clock.parent), "LD_PRELOAD": clock.name, "CLOCK_OFFSET": str(25 * 3_600)}
+        later = {"LD_PRELOAD": build_library("later_clock"), "CLOCK_OFFSET": str(25 * 3_600)}
         with mock.patch.object(self.network, "environment", later):
             self.assertIn("no block for over a day", self.check(code=64).stderr)
 
