@@ -54,7 +54,8 @@ missing_tools() {
     missing_browser
     missing_commands cc:gcc make:make curl:curl openssl:openssl sqlite3:sqlite3 protoc:protobuf-compiler \
         pdftoppm:poppler-utils zbarimg:zbar-tools go:golang-go debootstrap:debootstrap ip:iproute2 iptables:iptables \
-        msmtp:msmtp softhsm2-util:softhsm2 spin:spin bwrap:bubblewrap lintian:lintian
+        msmtp:msmtp softhsm2-util:softhsm2 spin:spin bwrap:bubblewrap lintian:lintian gdb:gdb
+    [ "${DREC_TIER:-}" != large ] || missing_commands buildah:buildah
     [ -d "${DREC_GOPATH:-/usr/share/gocode}/src/golang.org/x/mod" ] || echo golang-golang-x-mod-dev
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing_commands initdb:postgresql
 }
