@@ -40,7 +40,9 @@ import Testing
             try #require(
                 answers.map { $0.prefix(3) }
                     == ["200", "200", "404", "200", "200", "200", "304", "200"])
-            #expect(answers[6].hasSuffix("\r\n\r\n") && !answers[6].contains("\r\nContent-"))
+            #expect(answers[6].hasSuffix("\r\n\r\n"))
+            let content = Self.lines(of: answers[6]).others.filter { $0.hasPrefix("Content-") }
+            #expect(content.map { String($0.prefix { $0 != ":" }) } == ["Content-Security-Policy"])
             let form = DateFormatter()
             form.locale = Locale(identifier: "en_US_POSIX")
             form.dateFormat = "'Date: 'EEE, dd MMM yyyy HH:mm:ss zzz"
