@@ -19,9 +19,13 @@ FILES = {
     ".gitignore": ".build*/\nPackage.resolved\n",
     "Package.swift": """// swift-tools-version: 6.3
 import PackageDescription
-let package = Package(name: "drec", targets: [.executableTarget(name: "drec")])
+let package = Package(name: "drec", targets: [
+    .systemLibrary(name: "CAnswer"), .executableTarget(name: "drec", dependencies: ["CAnswer"])])
 """,
-    "Sources/drec/main.swift": "let path = #filePath\nprint(path)\n",
+    # Swift would record this file's path, and the time at which the header was cloned.
+    "Sources/drec/main.swift": "import CAnswer\nprint(#filePath, ANSWER)\n",
+    "Sources/CAnswer/answer.h": "#define ANSWER 42\n",
+    "Sources/CAnswer/module.modulemap": 'module CAnswer { header "answer.h" }\n',
     # It also packs whatever of the caller could reach a build.
     "Network/Debian/pack": """#!/bin/sh -e
 mkdir -p "$3" /tmp/tree/DEBIAN /tmp/tree/usr/share/doc/drec
@@ -43,6 +47,7 @@ def clone(folder):
     for name, text in FILES.items():
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         (root / name).write_text(text)
+        os.utime(root / name, (1e9, 1e9))
     for command in (["init"], ["add", "."], ["commit", "-m", "Sources"]):
         processes.run(["git", "-C", root, "-c", "user.name=A", "-c", "user.email=a@example.org", *command], check=True)
     return root
