@@ -23,6 +23,8 @@ extension ProjectID: ExpressibleByArgument {
 
 extension CountryCode: ExpressibleByArgument {
     init?(argument: String) {
+        // A cell may say "Kenya (+254)", but in an option any digit is a typo.
+        guard !argument.contains(where: \.isNumber) else { return nil }
         guard let code = CountryCode(argument) ?? Country.named(argument)?.code else { return nil }
         self = code
     }

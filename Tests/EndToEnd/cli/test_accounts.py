@@ -81,7 +81,7 @@ class GovernanceTests(RunningNetwork):
     def test_bad_yields(self):
         change = ["yield", "set"]
         source = ["--source", "A table"]
-        for country in ("xyz", "P", "PERUU", "P1R", ""):
+        for country in ("xyz", "P", "PERUU", "P1R", "P12R", ""):
             self.drec(*change, country, "1500", *source, *self.initiative, code=USAGE,
                       says="country")
             self.drec("yield", "list", f"--country={country}", code=USAGE, says="--country")
