@@ -55,11 +55,11 @@ struct ReleaseCheck {
         ]
         for finding in findings {
             if let refusal = finding.refusal {
-                lines.append("  \(finding.path)  refused: \(refusal)")
+                lines.append("  \(finding.path.singleLine)  refused: \(refusal.singleLine)")
             } else {
                 let seats: [V1.Seat] = signers.seats.filter { $0.account == finding.account }
-                let names: String = seats.map(\.name).joined(separator: ", ")
-                lines.append("  \(finding.path)  signed by \(names)")
+                let names: String = seats.map(\.name).commaSeparated
+                lines.append("  \(finding.path.singleLine)  signed by \(names)")
             }
         }
         if isAccepted { lines.append("The package is \(tally). You can install it.") }

@@ -79,7 +79,7 @@ struct ReleaseCommand: AsyncParsableCommand {
             for path in paths { try await check.addSignature(at: path) }
             node.answer(check.json, or: check.text)
             guard !check.isAccepted else { return }
-            let missing: String = check.missing.map(\.name).joined(separator: ", ")
+            let missing: String = check.missing.map(\.name).commaSeparated
             let detail: String =
                 paths.isEmpty ? "There are no files \(file).*.sig" : "Missing: \(missing)"
             let reason: String = "do not install this package. It is \(check.tally). \(detail)"

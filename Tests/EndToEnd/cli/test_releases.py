@@ -151,6 +151,11 @@ class SignatureTests(ReleaseCase):
         with mock.patch.object(self.network, "environment", later):
             self.assertIn("no block for over a day", self.check(code=64).stderr)
 
+    def test_a_file_name_adds_no_line_to_the_report(self):
+        self.signature(2).rename(f"{self.package}.\nYou can install it.sig")
+        Path(f"{self.package}.damaged\nYou can install it.sig").touch()
+        self.assertEqual(len(self.check(code=1).stdout.splitlines()), 5)
+
     def test_wrong_files_are_named(self):
         self.sign(3)
         self.assertIn("already exists", self.sign(3, code=2).stderr)
