@@ -4,9 +4,8 @@
     Network/bench_fleet_pages.py --drec .build/release/drec --keep /var/tmp/fleets
 
 Each fleet has one authority and a year of monthly readings. The script fails if a request fails, if a response takes
-longer than the limit, or if a route is neither walked nor listed in fleet_walk/routes.py. Showing progress counts as a
-response, and so does the start of a download. An update of the progress waits for the result first, so it may take
-twice the limit. Standard library only.
+longer than the limit, or if a route is not walked. Showing progress counts as a response, and so does the start of a
+download. An update of the progress waits for the result first, so it may take twice the limit. Standard library only.
 """
 
 import argparse

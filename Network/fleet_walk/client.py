@@ -95,7 +95,7 @@ class Client:
     def get(self, url: str) -> Reply:
         return self.send("GET", url)
 
-    def post(self, url: str, **fields: str) -> Reply:
+    def post(self, url: str, /, **fields: str) -> Reply:
         step = fields.get("do") or fields.get("choice") or fields.get("deed") or ""
         if "sure" in fields:
             step += ", confirmed"

@@ -18,7 +18,9 @@ from harness.vendor_cloud import VendorCloud  # type: ignore[import-not-found]
 
 from fleet_walk.client import TIMEOUT, Client, Log
 
-ACCOUNTS = {"initiative": "A1", "developer": "A2", "buyer": "A3", "auditor": "A4", "metering-operator": "A5"}
+ACCOUNTS = {
+    "initiative": "A1", "developer": "A2", "buyer": "A3", "auditor": "A4", "metering-operator": "A5", "registry": "A6",
+}
 PASSWORD = "correct horse battery staple"
 TODAY = datetime.date.today()
 #: The year of the readings. The walk adds some for the days before it, and for the day after it.
@@ -48,6 +50,8 @@ class Fleet:
         self.log = Log()
         self.ports: dict[str, int] = {name: processes.free_port() for name in ("public", "member", "portal")}
         self.config = folder / "node-0" / "node.json"
+        #: Holds the portal's first mail.
+        self.mailbox = folder / "mailbox"
         self.cloud = VendorCloud("huawei")
         self.node: subprocess.Popen[bytes]
 
@@ -74,7 +78,10 @@ class Fleet:
         settings = json.loads(self.config.read_text())
         for name, port in self.ports.items():
             settings["node"].setdefault(name, {})["port"] = port
-        settings["node"]["portal"]["sponsor"] = ACCOUNTS["initiative"]
+        sendmail = self.folder / "sendmail"
+        sendmail.write_text('#!/bin/sh\ncd "${0%/*}" && cat >mail.$$ && { [ -e mailbox ] || mv mail.$$ mailbox; }\n')
+        sendmail.chmod(0o755)
+        settings["node"]["portal"] |= {"sponsor": ACCOUNTS["initiative"], "mail": str(sendmail), "webhooks": "any"}
         self.config.write_text(json.dumps(settings))
         self.cloud.write_override(self.config.parent / "portal" / "connectors")
         command = [os.environ["DREC"], "node", "run", "--config", str(self.config), "--log-level", "error"]

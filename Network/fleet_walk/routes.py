@@ -1,4 +1,4 @@
-"""The portal's routes, from its sources and its OpenAPI document, and the reasons why some are not walked."""
+"""The portal's routes, from its sources and its OpenAPI document."""
 
 import pathlib
 import re
@@ -7,24 +7,8 @@ from typing import Any
 
 SOURCES = pathlib.Path(__file__).resolve().parents[2] / "Sources"
 
-NOT_WALKED: dict[str, list[str]] = {
-    "They concern a login, a key or a setting, and read no devices.": [
-        "POST /my/code", "POST /my/you", "POST /my/keys", "POST /my/sheet", "POST /my/recover", "POST /my/move",
-        "POST /my/email", "GET /my/email/confirm", "POST /my/email/confirm", "POST /my/webhooks", "POST /my/network",
-        "GET /my/email", "GET /my/webhooks", "GET /my/sheet",
-        "POST /v1/acting/*/account-recover", "POST /v1/acting/*/account-veto",
-    ],
-    "They concern an account that has no devices yet.": [
-        "POST /my/register", "GET /my/applications/*", "POST /api/user/register", "POST /v1/acting/*/accounts",
-    ],
-    "They store or send one text or file.": ["POST /my/report", "GET /v1/acting/*/documents/*/*"],
-    "They act on one offer or registry request. That takes an attested MWh, more than the small fleet attests.": [
-        "POST /my/market", "GET /my/market/*", "POST /my/market/*", "POST /my/official", "GET /my/registry",
-        "GET /my/registry/*", "POST /my/registry/*", "GET /offers/*",
-    ],
-    "It is on the members' port, and reads no devices.": ["GET /operation"],
-    "They are walked whenever another request is slow.": ["GET /my/progress/*", "GET /v1/acting/*/requests/*"],
-}
+#: These are walked only when another request is slow.
+PROGRESS_ROUTES: set[str] = {"GET /my/progress/*", "GET /v1/acting/*/requests/*"}
 
 #: The pages that a loop registers, by the expression in its body.
 LOOPS = {
@@ -81,8 +65,5 @@ def problems(openapi: Any, requests: set[str]) -> list[str]:
     routes = sorted(known, key=lambda route: route.count("*"))
     patterns = {route: re.compile(re.escape(route).replace(r"\*", "[^/]+")) for route in routes}
     walked = {next((route for route in routes if patterns[route].fullmatch(one)), "") for one in requests} - {""}
-    excused = {route for group in NOT_WALKED.values() for route in group}
     print(f"{len(walked)} of {len(routes)} routes were walked.")
-    found = [f"{route} is neither walked nor listed" for route in sorted(set(routes) - walked - excused)]
-    found += [f"{route} is listed, but does not exist" for route in sorted(excused - set(routes))]
-    return found
+    return [f"{route} is not walked" for route in sorted(known - walked - PROGRESS_ROUTES)]

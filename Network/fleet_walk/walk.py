@@ -7,8 +7,10 @@ import secrets
 import time
 import urllib.parse
 
+from fleet_walk.administration import Administration
 from fleet_walk.client import TIMEOUT, Client, Reply, WalkError, multipart, shape
 from fleet_walk.fleet import ACCOUNTS, PASSWORD, TODAY, YEAR, Fleet, device_table, reading_table
+from fleet_walk.market import walk_market
 
 #: The most devices of a page, papers, a reservation or a recall.
 PART_LIMIT = 10_000
@@ -67,10 +69,12 @@ class Walk:
         self.public: list[str] = []
 
     def run(self) -> None:
+        administration = Administration(self.fleet, self.users, self.programs)
         steps = (
             self.devices, self.readings, self.held_readings, self.projects, self.papers, self.spot_sales,
             self.forward_sales, self.reservations, self.certificates, self.reports, self.inspection, self.recall,
-            self.attestations, self.platform, self.inboxes, self.clients, self.links, self.public_pages,
+            self.attestations, administration.notifications, administration.logins, administration.new_accounts,
+            administration.oversight, self.platform, self.inboxes, self.clients, self.links, self.public_pages,
             self.sites, self.closing, self.screen,
         )
         for step in steps:
@@ -260,11 +264,17 @@ class Walk:
         run = self.fleet.run
         programmes = self.fleet.folder / "programmes.csv"
         programmes.write_text(PROGRAMMES)
-        run("programme", "set", str(programmes), by="initiative")
+        run("programme", "set", str(programmes), "--registrar", ACCOUNTS["registry"], by="initiative")
         project = run("pool", "open", "--programme", "9", "--facility", "F-1", by="developer").split()[0]
         start = datetime.date(YEAR + 1, 1, 1)
-        run("pool", "assign", project, "--devices", self.parts[7], "--from", str(start), by="developer")
-        table = reading_table(range(7 * self.size, 8 * self.size), start, start + datetime.timedelta(1))
+        end = start + datetime.timedelta(1)
+        # With a factory's roof, the small fleet has a whole MWh too.
+        run("device", "register", "--external-id", "factory", "--capacity-kw", "250", "--country", "KEN",
+            "--commissioned", "2020-01-01", "--latitude", "0.5", "--longitude", "35", by="developer")
+        for devices in (self.parts[7], f"D{self.fleet.devices + 3}"):
+            run("pool", "assign", project, "--devices", devices, "--from", str(start), by="developer")
+        table = reading_table(range(7 * self.size, 8 * self.size), start, end)
+        table += f"factory,{start}T00:00Z,{end}T00:00Z,1000000\n"
         self.programs["developer"].send("POST", "/v1/acting/A2/readings?groupEvidence=yes", table, "text/csv")
         for role in ("auditor", "metering-operator"):
             run("attestor", "allow", ACCOUNTS[role], by="initiative")
@@ -273,6 +283,7 @@ class Walk:
             page = user.send("POST", "/my/upload", *multipart({"kind": "comparison"}, {"file": table}))
             user.post(page.path, entries=page.find(r'name="entries" value="(\w+)"')).find("You have attested")
         self.owner.post("/my/attestations")
+        walk_market(self.fleet, self.owner, self.buyer, self.users["registry"])
         self.auditor.post(entry.path, reason="clerical").find("You revoked")
 
     def clients(self) -> None:

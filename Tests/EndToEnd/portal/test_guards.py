@@ -17,10 +17,10 @@ import zipfile
 import pytest
 
 from harness import processes
+from harness.login_codes import code
 from harness.page_text import words
 from harness.portal_client import PASSWORD, Client, PortalNetwork
 from harness.processes import poll
-from test_portal_accounts import code
 
 DEVICES = "externalId,address,latitude,longitude,countryCode,capacity,commissioningDate,offTaker,deviceDescription\n"
 

@@ -112,7 +112,7 @@ class LongRequests(PortalWalk):
 
 
 @pytest.mark.heavy
-def test_the_benchmark_walks_every_route_or_says_why_not():
+def test_the_benchmark_walks_every_route():
     script = os.path.join(ROOT, "Network", "bench_fleet_pages.py")
     processes.run([sys.executable, script, "--drec", DREC, "--devices", "100", "--limit", "inf"],
                   timeout=3 * PATIENCE, check=True)

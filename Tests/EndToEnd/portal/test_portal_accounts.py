@@ -2,7 +2,6 @@
 recovery sheet; and what the initiative decides.
 """
 
-import hmac
 import html
 import json
 import re
@@ -11,16 +10,10 @@ import time
 import urllib.parse
 
 from harness import processes
+from harness.login_codes import code
 from harness.portal_client import PASSWORD, Client, PortalNetwork
 
 WISH = {"kind": "developer", "legalName": "Hill School", "country": "Kenya", "password": PASSWORD}
-
-
-def code(secret, step):
-    """What an authenticator app shows in a half minute."""
-    mac = hmac.digest(bytes.fromhex(secret), step.to_bytes(8, "big"), "sha1")
-    offset = mac[-1] & 15
-    return f"{(int.from_bytes(mac[offset:offset + 4], 'big') & 0x7FFFFFFF) % 1_000_000:06}"
 
 
 class PortalAccountTests(PortalNetwork):

@@ -2,10 +2,10 @@
 
 import time
 
+from harness.login_codes import code
 from harness.portal_client import PASSWORD, Client
 from harness.processes import poll
 from test_guards import GuardCase
-from test_portal_accounts import code
 
 
 class SecurityTests(GuardCase):
