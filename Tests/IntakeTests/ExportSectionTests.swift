@@ -136,6 +136,17 @@ struct ExportSectionTests {
         #expect(result(file("W").replacing("\n11:00;5", with: "")) != result(gap))
     }
 
+    @Test("A sample in the last line is counted as left out", arguments: ["", "\n"])
+    func lastSample(ending: String) throws {
+        let regular: String = days(1..<25, unit: "W") + "\n15/01/2026\n1:00;5"
+        let text: String = regular + "\n1:12:07;9" + ending
+        let options: ReadOptions = ReadOptions(timeZone: try ReadOptions.timeZone(named: "UTC"))
+        let file: ConsumptionFile = try ConsumptionFile(
+            TableFile(bytes: Array(text.utf8)), options, country: CountryCode("KEN"))
+        #expect(file.notes.contains { "\($0)".hasPrefix("1 row is left out") })
+        #expect(result(text) == "13T00:00 15T01:00 245")
+    }
+
     @Test("Damaged sections are refused, or their rows ascend without overlap")
     func mutations() {
         let blocks: String = block("Export,kWh", value: 2) + block("Import,kWh", value: 1)

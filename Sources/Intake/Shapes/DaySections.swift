@@ -66,6 +66,9 @@ struct DaySections: TableShape {
         return held + [record.replacingTime(with: "\(date) \(time)")]
     }
 
+    /// An export of the running day ends with a sample from the moment at which it was made.
+    mutating func finish() -> [TableRecord] { releaseSample(isExtra: true) }
+
     /// A sample is extra if no regular row is missing. Without its time, it counts as left out.
     private mutating func releaseSample(isExtra: Bool) -> [TableRecord] {
         guard let held = sample else { return [] }

@@ -8,10 +8,15 @@ protocol TableShape: Sendable {
     var notes: [Phrase] { get }
 
     mutating func rewrite(_ record: TableRecord) throws(RowProblem) -> [TableRecord]
+
+    /// Returns the records that are still held back when the table ends.
+    mutating func finish() -> [TableRecord]
 }
 
 extension TableShape {
     var notes: [Phrase] { [] }
+
+    mutating func finish() -> [TableRecord] { [] }
 
     mutating func rewrite(
         all results: [Result<TableRecord, RowProblem>]

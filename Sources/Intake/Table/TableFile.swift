@@ -177,7 +177,10 @@ package struct TableRecords {
             found.removeFirst(skippedLines)
             skippedLines = 0
         }
-        for index in shapes.indices { found = shapes[index].rewrite(all: found) }
+        for index in shapes.indices {
+            found = shapes[index].rewrite(all: found)
+            if isFinished { found += shapes[index].finish().map { .success($0) } }
+        }
         return found
     }
 }
