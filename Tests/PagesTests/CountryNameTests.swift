@@ -20,12 +20,15 @@ struct CountryNameTests {
             ("Deutschland", "DEU"), ("ALLEMAGNE", "DEU"), ("Alemania", "DEU"), ("Kongo", nil),
             ("DRC", "COD"), ("Côte d’Ivoire", "CIV"), ("Elfenbeinküste", "CIV"), ("Uganda", "UGA"),
             ("भारत", "IND"), ("中国", "CHN"), ("المغرب", "MAR"), ("Atlantis", nil), ("", nil),
+            ("KE (+254)", "KEN"), ("US +1", "USA"),
         ])
     func foreign(name: String, code: String?) {
         #expect(Country.named(name)?.code.description == code)
     }
 
-    @Test("A code with a mistyped letter is no other country", arguments: ["P1R", "1ND", "TG0"])
+    @Test(
+        "A code with a mistyped letter is no other country",
+        arguments: ["P1R", "1ND", "TG0", "P12R", "T0G0"])
     func mistypedCode(text: String) {
         #expect(Country.named(text) == nil)
     }

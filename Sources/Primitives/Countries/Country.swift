@@ -56,7 +56,12 @@ package struct Country: Sendable {
     package static func named(_ text: String) -> Country? {
         let key = key(text)
         // Names are matched by their letters, so the typo P1R would be Puerto Rico.
-        if key.count == 2, text.count(where: \.isNumber) == 1 { return nil }
+        // A number that stands apart, as in "KE (+254)", is no typo.
+        let words: [Substring] = text.split { !$0.isLetter && !$0.isNumber }
+        let hasMixedWord: Bool = words.contains {
+            $0.contains(where: \.isLetter) && $0.contains(where: \.isNumber)
+        }
+        if key.count == 2, hasMixedWord { return nil }
         return byKey[key] ?? byForeignKey[key]
     }
 
