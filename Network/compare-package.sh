@@ -28,11 +28,27 @@ explain_difference() {
         <(bill_of_materials "$1") <(bill_of_materials "$2") || true
 }
 
+# Prints where the debug symbols of the package $1 would be.
+symbols_beside() {
+    local name=${1##*/}
+    echo "${1%/*}/drec-dbgsym${name#drec}"
+}
+
+# Debug symbols are installed by root too, so published ones must be the rebuilt ones. $1 and $2 are the packages.
+compare_symbols() {
+    local published rebuilt
+    published=$(symbols_beside "$1")
+    rebuilt=$(symbols_beside "$2")
+    [ -f "$published" ] || return 0
+    cmp --silent -- "$published" "$rebuilt" || fail "$published differs from $rebuilt: do not sign or install it."
+    echo "The debug symbols in $published are the rebuilt ones."
+}
+
 rebuild_and_compare() {
     local published=$1 clone=$root/.build-compare commit rebuilt
     [ -f "$published" ] || fail "$published is not a file: correct --compare."
     [ "$(dpkg-deb --field "$published" Package 2>/dev/null)" = drec ] ||
-        fail "$published is not drec's Debian package: correct --compare."
+        fail "$published is not drec's Debian package: name that one. Debug symbols beside it are compared too."
     [[ $published != "$clone"/* ]] || fail "The rebuild empties $clone: move the package elsewhere."
     commit=$(git_here rev-parse HEAD 2>/dev/null) || fail "$root is not a git clone: clone the repository first."
     echo "Rebuilding commit $commit in $clone" >&2
@@ -44,6 +60,7 @@ rebuild_and_compare() {
     echo "published $(sha256sum <"$published" | cut -c1-64)"
     echo "rebuilt   $(sha256sum <"$rebuilt" | cut -c1-64)"
     if cmp --silent -- "$published" "$rebuilt"; then
+        compare_symbols "$published" "$rebuilt"
         echo "The package is what commit ${commit:0:12} gives."
         return
     fi

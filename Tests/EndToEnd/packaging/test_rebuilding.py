@@ -35,6 +35,7 @@ cp "$1" drec
 echo "commit $DREC_COMMIT" >usr/share/doc/drec/drec.cdx.json
 printf 'Package: drec\\nVersion: 1\\nArchitecture: all\\nMaintainer: m\\nDescription: d\\n' >DEBIAN/control
 dpkg-deb -b -Znone . "$3/drec.deb" >/dev/null
+cp "$1" "$3/drec-dbgsym.deb"
 echo "$3/drec.deb"
 """,
 }
@@ -62,7 +63,13 @@ def test_a_rebuild_is_the_same_unless_the_publisher_changed_the_sources(clone):
                                                    "--proc", "/proc", "true"]).returncode:
         pytest.skip("bubblewrap cannot run here")
     published = package(clone, check=True, umask=0o077, env={**os.environ, "TZ": "Asia/Tokyo"}).stdout.strip()
-    assert "The package is what commit" in package(clone, "--compare", published, check=True).stdout
+    result = package(clone, "--compare", published, check=True)
+    assert "drec-dbgsym.deb are the rebuilt ones.\nThe package is what commit" in result.stdout
+
+    (clone / ".build-static/drec-dbgsym.deb").write_text("a back door")
+    result = package(clone, "--compare", published)
+    assert result.returncode == 1
+    assert "drec-dbgsym.deb differs" in result.stderr
 
     (clone / "Sources/drec/main.swift").write_text('print("a back door")\n')
     package(clone, check=True)
