@@ -9,12 +9,14 @@ struct ReleaseCheck {
         var refusal: String?
     }
 
+    private let file: String
     private let sha256: Digest
     private let signers: ReleaseSigners
     private var findings: [Finding] = []
     private var accounts: Set<AccountID> = []
 
-    init(of sha256: Digest, by signers: ReleaseSigners) {
+    init(of file: String, sha256: Digest, by signers: ReleaseSigners) {
+        self.file = file
         self.sha256 = sha256
         self.signers = signers
     }
@@ -62,14 +64,16 @@ struct ReleaseCheck {
                 lines.append("  \(finding.path.singleLine)  signed by \(names)")
             }
         }
-        if isAccepted { lines.append("The package is \(tally). You can install it.") }
+        if isAccepted {
+            lines.append("The package is \(tally). You can install \(file.singleLine).")
+        }
         return lines.joined(separator: "\n")
     }
 
     var json: CanonicalJSON {
         [
             "accepted": .boolean(isAccepted), "sha256": .string(sha256.hex),
-            "network": .string(signers.status.network.hash.hex),
+            "file": .string(file), "network": .string(signers.status.network.hash.hex),
             "height": .unsigned(signers.status.height.rawValue),
             "seats": .unsigned(UInt64(signers.seats.count)),
             "signedSeats": .unsigned(UInt64(signedSeats)),

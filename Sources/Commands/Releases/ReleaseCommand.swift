@@ -30,6 +30,10 @@ struct ReleaseCommand: AsyncParsableCommand {
         func run() async throws {
             let account: AccountID = try signing.account()
             let sha256: Digest = try ReleaseCommand.hash(ofPackage: file)
+            let path: String = ReleaseSignature.path(of: account, beside: file)
+            guard FileStatus(path: path) == nil else {
+                throw ClientFailure.failed("\(path) already exists: delete it to sign again")
+            }
             let key: any AccountKey = try signing.signingKey()
             let signers: ReleaseSigners = try await ReleaseSigners(asking: signing.node.client)
             if let refusal = try await signers.refusal(of: key.publicKey, for: account) {
@@ -37,7 +41,6 @@ struct ReleaseCommand: AsyncParsableCommand {
             }
             let signature: ReleaseSignature = try ReleaseSignature(
                 signing: sha256, on: signers.status.network.hash, for: account, key: key)
-            let path: String = ReleaseSignature.path(of: account, beside: file)
             try signature.write(to: path)
             signing.node.answer(
                 ["file": .string(path), "sha256": .string(sha256.hex)],
@@ -63,6 +66,14 @@ struct ReleaseCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
         @OptionGroup var question: Question
 
+        func validate() throws {
+            // With *.deb, the verdict on the first package would seem to cover the others.
+            if let other = signatures.first(where: { !$0.hasSuffix(".sig") }) {
+                throw ValidationError(
+                    "\(other.singleLine) is not a .sig file: check one package at a time")
+            }
+        }
+
         func run() async throws {
             let sha256: Digest = try ReleaseCommand.hash(ofPackage: file)
             let paths: [String] =
@@ -75,15 +86,15 @@ struct ReleaseCommand: AsyncParsableCommand {
                         + "\(signers.status.headTime.timestamp), who may have changed since.",
                     mustBeAnswered: true)
             }
-            var check: ReleaseCheck = ReleaseCheck(of: sha256, by: signers)
+            var check: ReleaseCheck = ReleaseCheck(of: file, sha256: sha256, by: signers)
             for path in paths { try await check.addSignature(at: path) }
             node.answer(check.json, or: check.text)
             guard !check.isAccepted else { return }
             let missing: String = check.missing.map(\.name).commaSeparated
             let detail: String =
                 paths.isEmpty ? "There are no files \(file).*.sig" : "Missing: \(missing)"
-            let reason: String = "do not install this package. It is \(check.tally). \(detail)"
-            throw ClientFailure.refused(reason)
+            throw ClientFailure.refused(
+                "do not install \(file.singleLine). It is \(check.tally). \(detail)")
         }
     }
 

@@ -28,10 +28,11 @@ struct ReleaseSignature: Codable {
 
     /// Reads a file, and checks that the key in it has signed the rest.
     static func load(_ path: String) throws -> ReleaseSignature {
-        // A pipe would keep the command waiting for its writer.
-        guard FileStatus(path: path)?.kind == .file else {
+        guard let status = FileStatus(path: path) else {
             throw ClientFailure.failed("there is no such file")
         }
+        // A pipe would keep the command waiting for its writer.
+        guard status.kind == .file else { throw ClientFailure.failed("it is not a file") }
         let bytes: [UInt8] = try KeyFile.readStart(of: path, count: byteLimit + 1)
         guard bytes.count <= byteLimit,
             let file = try? JSONDecoder().decode(ReleaseSignature.self, from: Data(bytes)),

@@ -70,7 +70,7 @@ class ReleaseCase(unittest.TestCase):
     def assert_refused(self, reason):
         result = self.check(code=1)
         self.assertIn(f"refused: {reason}", result.stdout)
-        self.assertIn("do not install this package", result.stderr)
+        self.assertIn(f"do not install {self.package}", result.stderr)
 
 
 class SignatureTests(ReleaseCase):
@@ -143,7 +143,7 @@ class SignatureTests(ReleaseCase):
         os.mkfifo(f"{self.package}.pipe.sig")
         self.assertEqual(self.check(code=1).stdout.count("refused: "), len(damaged) + 1)
         self.sign(4)
-        self.check()
+        self.assertIn("pipe.sig  refused: it is not a file", self.check().stdout)
 
     def test_an_old_last_block_needs_confirmation(self):
         self.sign(3)
@@ -156,9 +156,18 @@ class SignatureTests(ReleaseCase):
         Path(f"{self.package}.damaged\nYou can install it.sig").touch()
         self.assertEqual(len(self.check(code=1).stdout.splitlines()), 5)
 
+    def test_the_verdict_covers_one_named_package(self):
+        self.sign(3)
+        signatures = [self.signature(member) for member in (1, 2, 3)]
+        self.assertIn(f"You can install {self.package}.", self.check(*signatures).stdout)
+        for name in ("drec-dbgsym.deb", "drec"):
+            unsigned = self.package.with_name(name)
+            unsigned.write_text("a back door")
+            self.assertIn(f"{name} is not a .sig file", self.check(*signatures, unsigned, code=64).stderr)
+
     def test_wrong_files_are_named(self):
         self.sign(3)
-        self.assertIn("already exists", self.sign(3, code=2).stderr)
+        self.assertIn("already exists: delete it", self.sign(3, code=2).stderr)
         signatures = [self.signature(member) for member in (1, 2, 3)]
         self.assertIn("name the package first", self.drec("release", "check", *signatures, code=64).stderr)
         self.assertIn("is not a file", self.drec("release", "check", self.folder, code=2).stderr)
