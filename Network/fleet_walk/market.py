@@ -2,6 +2,9 @@
 
 import datetime
 
+# Tests are not type-checked.
+from harness import processes  # type: ignore[import-not-found]
+
 from fleet_walk.client import Client, multipart
 from fleet_walk.fleet import ACCOUNTS, TODAY, Fleet
 
@@ -19,6 +22,8 @@ def walk_market(fleet: Fleet, owner: Client, buyer: Client, registrar: Client) -
     terms = {"do": "sell", "range": certificate, "price": "100", "until": str(TODAY + datetime.timedelta(9))}
     owner.post("/my/market", **terms)
     owner.post("/my/market", sure="yes", **terms).find("now for sale")
+    # A large market is updated in the background.
+    processes.poll("the offer is listed", lambda: "/my/market/" in buyer.get("/my/market").text)
     offer = buyer.get(buyer.get("/my/market").find(r"/my/market/\d+"))
     fleet.client("visitor").get(f"/offers/{offer.number}")
     buyer.get(f"{offer.path}?units=1")
