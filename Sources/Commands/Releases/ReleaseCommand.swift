@@ -30,14 +30,14 @@ struct ReleaseCommand: AsyncParsableCommand {
         func run() async throws {
             let account: AccountID = try signing.account()
             let sha256: Digest = try ReleaseCommand.hash(ofPackage: file)
-            let path: String = ReleaseSignature.path(of: account, beside: file)
-            guard FileStatus(path: path) == nil else {
-                throw ClientFailure.failed("\(path) already exists: delete it to sign again")
-            }
             let key: any AccountKey = try signing.signingKey()
             let signers: ReleaseSigners = try await ReleaseSigners(asking: signing.node.client)
             if let refusal = try await signers.refusal(of: key.publicKey, for: account) {
                 throw ClientFailure.refused(refusal)
+            }
+            let path: String = ReleaseSignature.path(of: account, beside: file)
+            guard FileStatus(path: path) == nil else {
+                throw ClientFailure.failed("\(path) already exists: delete it to sign again")
             }
             let signature: ReleaseSignature = try ReleaseSignature(
                 signing: sha256, on: signers.status.network.hash, for: account, key: key)
