@@ -28,18 +28,14 @@ explain_difference() {
         <(bill_of_materials "$1") <(bill_of_materials "$2") || true
 }
 
-# Prints where the debug symbols of the package $1 would be.
-symbols_beside() {
-    local name=${1##*/}
-    echo "${1%/*}/drec-dbgsym${name#drec}"
-}
-
 # Debug symbols are installed by root too, so published ones must be the rebuilt ones. $1 and $2 are the packages.
 compare_symbols() {
-    local published rebuilt
-    published=$(symbols_beside "$1")
-    rebuilt=$(symbols_beside "$2")
-    [ -f "$published" ] || return 0
+    local name=drec-dbgsym${2##*/drec}
+    local published=${1%/*}/$name rebuilt=${2%/*}/$name
+    if [ ! -f "$published" ]; then
+        echo "No debug symbols were compared: there is no $published."
+        return
+    fi
     cmp --silent -- "$published" "$rebuilt" || fail "$published differs from $rebuilt: do not sign or install it."
     echo "The debug symbols in $published are the rebuilt ones."
 }

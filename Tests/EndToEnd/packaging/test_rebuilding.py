@@ -67,7 +67,8 @@ def test_a_rebuild_is_the_same_unless_the_publisher_changed_the_sources(clone):
     assert "drec-dbgsym.deb are the rebuilt ones.\nThe package is what commit" in result.stdout
 
     (clone / ".build-static/drec-dbgsym.deb").write_text("a back door")
-    result = package(clone, "--compare", published)
+    renamed = shutil.copy(published, clone / ".build-static/download (1).deb")
+    result = package(clone, "--compare", renamed)
     assert result.returncode == 1
     assert "drec-dbgsym.deb differs" in result.stderr
 
