@@ -22,8 +22,8 @@ actor CopyKeeper {
 
     private let vault: DocumentVault
     private var retries: [DocumentStore.Key: Retry] = [:]
-    private var connected: Set<PublicKey> = []
-    private var checked: (connected: Set<PublicKey>, all: Set<PublicKey>) = ([], [])
+    private var connected: Set<PeerConnection> = []
+    private var checked: (connected: Set<PeerConnection>, all: Set<PublicKey>) = ([], [])
 
     init(_ vault: DocumentVault) { self.vault = vault }
 
@@ -44,9 +44,10 @@ actor CopyKeeper {
 
     /// Makes the next few copies.
     func makeCopies() async throws {
-        let holders: [PublicKey] = try await vault.holders(among: vault.sources)
-        if !connected.isSuperset(of: holders) { retries = [:] }
-        connected = Set(holders)
+        let present: Set<PeerConnection> = try await connectionsWithHolders()
+        let holders: [PublicKey] = present.map(\.peer)
+        if !connected.isSuperset(of: present) { retries = [:] }
+        connected = present
         guard holders.count >= holdersNeeded else { return }
         let open: [DocumentStore.Held] = try await store.withoutCopy()
         let keys: Set<DocumentStore.Key> = Set(open.map(\.key))
@@ -58,7 +59,11 @@ actor CopyKeeper {
             try Task.checkCancellation()
             if let placed = try await place(held, among: holders) {
                 try await store.note(holders: placed, of: held.key)
-                continue
+                // A holder that came back during the transfer was checked without this document.
+                let ended: Set<PeerConnection> = present.subtracting(vault.connections)
+                guard ended.contains(where: { placed.contains($0.peer) }) else { continue }
+                try await store.note(holders: [], of: held.key)
+                return
             }
             let pause: Duration = retries[held.key].map { $0.pause * 2 } ?? Self.pauses.lowerBound
             retries[held.key] = Retry(pause: min(pause, Self.pauses.upperBound), due: .now + pause)
@@ -68,8 +73,8 @@ actor CopyKeeper {
     /// A holder that connects may have lost its disk, and one that has left is of no use.
     func checkCopies() async throws {
         let all: Set<PublicKey> = Set(try await vault.possibleHolders())
-        let present: Set<PublicKey> = Set(try await vault.holders(among: vault.sources))
-        var arrived: Set<PublicKey> = present.subtracting(checked.connected)
+        let present: Set<PeerConnection> = try await connectionsWithHolders()
+        var arrived: Set<PublicKey> = Set(present.subtracting(checked.connected).map(\.peer))
         var silent: Set<PublicKey> = []
         for held in arrived.isEmpty && all == checked.all ? [] : try await store.withCopy() {
             try Task.checkCancellation()
@@ -85,7 +90,14 @@ actor CopyKeeper {
             }
             if !isIntact { try await store.note(holders: [], of: held.key) }
         }
-        checked = (present.subtracting(silent), all)
+        checked.connected = present.filter { !silent.contains($0.peer) }
+        checked.all = all
+    }
+
+    private func connectionsWithHolders() async throws -> Set<PeerConnection> {
+        let connections: [PeerConnection] = vault.connections
+        let holders: [PublicKey] = try await vault.holders(among: connections.map(\.peer))
+        return Set(connections.filter { holders.contains($0.peer) })
     }
 
     private func record(of held: DocumentStore.Held) async throws -> DocumentRecord? {

@@ -123,8 +123,9 @@ package struct DocumentService: Service, CustomStringConvertible {
     }
 
     private func copyPages() async throws {
-        let peers: [PublicKey] = vault.sources
-        for record in await market.pagesToCopy(from: Set(peers)) {
+        let connections: [PeerConnection] = vault.connections
+        let peers: [PublicKey] = connections.map(\.peer)
+        for record in await market.pagesToCopy(from: Set(connections)) {
             try Task.checkCancellation()
             do {
                 let document: Document = try await vault.obtain(record, "", from: peers)

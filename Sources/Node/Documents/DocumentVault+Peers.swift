@@ -12,12 +12,15 @@ import Wire
 /// Documents between members. A private one travels only with a reader's signed request.
 extension DocumentVault {
     /// The connected peers that may hold documents for this node.
-    var sources: [PublicKey] {
+    var sources: [PublicKey] { connections.map(\.peer) }
+
+    /// The current connections with ``sources``.
+    var connections: [PeerConnection] {
         (gateway.peering?.peers ?? []).filter { peer in
             guard acceptsUploads, case .connected = peer.connection else { return false }
             return peer.role == .authority
                 ? gateway.audience.mayAsk(peer.key) : gateway.audience.readers.contains(peer.key)
-        }.map(\.key)
+        }.map { PeerConnection(peer: $0.key, number: $0.connections) }
     }
 
     /// The fields, from this node's store or else from a peer.

@@ -24,7 +24,7 @@ actor Marketplace {
     private(set) var stocks: [AccountID: SellerStock] = [:]
     private var editedSellers: Set<AccountID> = []
     private var missing: [LogIndex: Missing] = [:]
-    private var lastPeers: Set<PublicKey> = []
+    private var lastPeers: Set<PeerConnection> = []
     /// The sizes of the log that have been processed; nil before the first time.
     private var documentsRead: UInt64?
     private var refreshed: (logSize: UInt64, validUntil: UInt64)?
@@ -96,7 +96,7 @@ actor Marketplace {
 
     /// Authors take turns. The pause for each page doubles, but a member that has just connected
     /// is asked for all.
-    func pagesToCopy(from peers: Set<PublicKey>) -> [DocumentRecord] {
+    func pagesToCopy(from peers: Set<PeerConnection>) -> [DocumentRecord] {
         if !peers.isSubset(of: lastPeers) {
             missing = missing.mapValues { Missing(record: $0.record) }
         }

@@ -32,6 +32,7 @@ class Link:
         self.delay = 0
         self.lock = threading.Lock()
         self.sockets = set()
+        self.stranded = set()
         self.listener = socket.create_server(("127.0.0.1", 0), backlog=64)
         self.port = self.listener.getsockname()[1]
         threading.Thread(target=self.accept, daemon=True).start()
@@ -66,14 +67,15 @@ class Link:
             while True:
                 data = source.recv(65536)
                 self.flowing.wait()
-                if not data:
+                if not data or source in self.stranded:
                     break
                 if self.delay:
                     time.sleep(self.delay)
                 target.sendall(data)
         except OSError:
             pass
-        self.end(source, target)
+        if source not in self.stranded:
+            self.end(source, target)
 
     def end(self, *sockets):
         with self.lock:
@@ -91,6 +93,11 @@ class Link:
             self.end(*list(self.sockets))
         else:
             self.flowing.clear()
+
+    def strand(self):
+        """The present connections stay open and carry nothing more, while new ones work."""
+        with self.lock:
+            self.stranded |= self.sockets
 
     def heal(self):
         self.is_refusing = False

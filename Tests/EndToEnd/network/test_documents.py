@@ -1,6 +1,7 @@
 """Which members' disks hold a document: pages reach all, private files only their readers' nodes."""
 
 import contextlib
+import itertools
 import json
 import os
 import pathlib
@@ -38,8 +39,11 @@ class DocumentTests(NetworkTestCase):
     @classmethod
     def prepare(cls):
         cls.south, cls.north, cls.east, cls.west, cls.observer = cls.network.nodes
-        key = json.loads(cls.network.drec("key", "show", cls.observer.settings()["tlsKey"], "--json").stdout)
-        cls.north.write(profileReaders=cls.file(key["publicKey"].encode() + b"\n"))
+        cls.tls_keys = {}
+        for node in cls.network.nodes:
+            key = json.loads(cls.network.drec("key", "show", node.settings()["tlsKey"], "--json").stdout)
+            cls.tls_keys[node] = key["publicKey"]
+        cls.north.write(profileReaders=cls.file(cls.tls_keys[cls.observer].encode() + b"\n"))
         cls.observer.write(profilesFrom="authority-1")
         cls.west.write(documents={"perDay": 2, "publicMegabytes": 1, "privateMegabytes": 1})
 
@@ -159,22 +163,49 @@ class DocumentTests(NetworkTestCase):
     def await_copy(self, node, document):
         poll("it has a second copy", lambda: self.rows(node, f"number = {document} AND holders NOTNULL"))
 
-    def test_a_holder_that_lost_its_documents_gets_its_half_again(self):
+    def await_halves(self, node, document):
+        """Waits until both members that a node relies on have their half; returns the copy's holder, then the key's.
+
+        The pair may change with a repair, since a member that is absent or behind is passed over.
+        """
+        def holders():
+            for first, second in itertools.permutations(self.authorities, 2):
+                noted = f"number = {document} AND holders = x'{self.tls_keys[first]}{self.tls_keys[second]}'"
+                half = f"number = {document} AND original NOTNULL"
+                if self.rows(first, half) and self.rows(second, half) and self.rows(node, noted):
+                    return first, second
+            return None
+
+        return poll("both halves are stored", holders)
+
+    def lose_documents(self, node):
+        node.stop()
+        pathlib.Path(node.directory, "documents.sqlite").unlink()
+        self.network.start(node)
+
+    def lose_documents_unnoticed(self, node, peer):
+        """As after a power cut, the peer keeps the dead connection until a new one replaces it."""
+        self.network.links[node.name, peer.name].strand()
+        self.network.links[peer.name, node.name].strand()
+        self.lose_documents(node)
+
+    def check_that_halves_are_replaced(self, lose):
         content = pdf(300_000)
         case = self.send(self.east, content)
-        self.await_copy(self.east, case)
-        half = f"number = {case} AND original NOTNULL"
-        holders = [node for node in self.authorities if self.rows(node, half)]
-        self.assertEqual(len(holders), 2)
-        for holder in holders:
-            holder.stop()
-            pathlib.Path(holder.directory, "documents.sqlite").unlink()
-            self.network.start(holder)
-            poll("the half is back", lambda holder=holder: self.rows(holder, half))
-            self.await_copy(self.east, case)
+        holders = self.await_halves(self.east, case)
+        self.assertEqual(sum(self.rows(node, f"number = {case} AND original NOTNULL") for node in self.authorities), 2)
+        for half in range(2):
+            lose(holders[half])
+            holders = self.await_halves(self.east, case)
         self.assertEqual(self.holders(samples(content)), {self.east})
         self.east.kill()
         self.assertEqual(self.download(self.observer, case), content)
+
+    def test_a_half_is_replaced_if_its_holder_lost_its_documents(self):
+        self.check_that_halves_are_replaced(self.lose_documents)
+
+    def test_a_half_is_replaced_if_its_holder_never_seemed_disconnected(self):
+        self.check_that_halves_are_replaced(lambda holder: self.lose_documents_unnoticed(holder, self.east))
 
     def test_a_document_that_nobody_has_is_lost_only_if_every_member_answers(self):
         author = DocumentAuthor(self.south.member, self.seller[1], self.seller[3])
