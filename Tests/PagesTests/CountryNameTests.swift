@@ -20,7 +20,7 @@ struct CountryNameTests {
             ("Deutschland", "DEU"), ("ALLEMAGNE", "DEU"), ("Alemania", "DEU"), ("Kongo", nil),
             ("DRC", "COD"), ("Côte d’Ivoire", "CIV"), ("Elfenbeinküste", "CIV"), ("Uganda", "UGA"),
             ("भारत", "IND"), ("中国", "CHN"), ("المغرب", "MAR"), ("Atlantis", nil), ("", nil),
-            ("KE (+254)", "KEN"), ("US +1", "USA"),
+            ("KE (+254)", "KEN"), ("US +1", "USA"), ("U.S. +1", "USA"), ("254 KE", "KEN"),
         ])
     func foreign(name: String, code: String?) {
         #expect(Country.named(name)?.code.description == code)
@@ -28,7 +28,7 @@ struct CountryNameTests {
 
     @Test(
         "A code with a mistyped letter is no other country",
-        arguments: ["P1R", "1ND", "TG0", "P12R", "T0G0"])
+        arguments: ["P1R", "1ND", "TG0", "P12R", "T0G0", "P-1-R", "K 3 N"])
     func mistypedCode(text: String) {
         #expect(Country.named(text) == nil)
     }

@@ -56,13 +56,17 @@ package struct Country: Sendable {
     package static func named(_ text: String) -> Country? {
         let key = key(text)
         // Names are matched by their letters, so the typo P1R would be Puerto Rico.
-        // A number that stands apart, as in "KE (+254)", is no typo.
-        let words: [Substring] = text.split { !$0.isLetter && !$0.isNumber }
-        let hasMixedWord: Bool = words.contains {
-            $0.contains(where: \.isLetter) && $0.contains(where: \.isNumber)
-        }
-        if key.count == 2, hasMixedWord { return nil }
+        if key.count == 2, hasDigitAmongLetters(text) { return nil }
         return byKey[key] ?? byForeignKey[key]
+    }
+
+    /// A number that stands apart at either end, as in "KE (+254)", does not count.
+    private static func hasDigitAmongLetters(_ text: String) -> Bool {
+        let words: [Substring] = text.split { !$0.isLetter && !$0.isNumber }
+        guard let first = words.firstIndex(where: { $0.contains(where: \.isLetter) }),
+            let last = words.lastIndex(where: { $0.contains(where: \.isLetter) })
+        else { return false }
+        return words[first...last].joined().contains(where: \.isNumber)
     }
 
     /// Countries whose name begins as a text that is none: `GER` may be Germany.
