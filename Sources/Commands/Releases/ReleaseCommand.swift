@@ -36,9 +36,7 @@ struct ReleaseCommand: AsyncParsableCommand {
                 throw ClientFailure.refused(refusal)
             }
             let path: String = ReleaseSignature.path(of: account, beside: file)
-            guard FileStatus(path: path) == nil else {
-                throw ClientFailure.failed("\(path) already exists: delete it to sign again")
-            }
+            try NewFile.requireFree(path, advice: "delete it to sign again")
             let signature: ReleaseSignature = try ReleaseSignature(
                 signing: sha256, on: signers.status.network.hash, for: account, key: key)
             try signature.write(to: path)

@@ -4,9 +4,11 @@ import Foundation
 /// Files and directories that commands make.
 enum NewFile {
     /// - Throws: ``ClientFailure/failed(_:)`` where something is there: nothing is written over.
-    static func requireFree(_ path: String) throws {
+    static func requireFree(_ path: String, advice: String? = nil) throws {
         guard !FileManager.default.fileExists(atPath: path) else {
-            throw ClientFailure.failed("\(path) already exists")
+            let problem: String = "\(path) already exists"
+            guard let advice else { throw ClientFailure.failed(problem) }
+            throw ClientFailure.failed("\(problem): \(advice)")
         }
     }
 
