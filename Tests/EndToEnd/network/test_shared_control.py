@@ -118,9 +118,12 @@ def test_three_members_replace_a_stolen_initiative():
     assert "Voting opens" in drec("pending", "approve", successor, "--yes", *members.member(3), code=1).stderr
     assert "no proposal" in drec("pending", "approve", "99", "--yes", *members.member(3), code=1).stderr
 
+    # The portal reminds the users that it has when it starts, and then only every ten minutes.
+    members.log_in(3)
     members.restart_on_day(8)
     poll("the suspension lapses", lambda: members.status("A5") == "active")
-    person = members.log_in(3)
+    person = Client(members.port)
+    assert person.ask("POST", "/my/login", {"login": "mia3", "password": PASSWORD})[0] == 303
     poll("the member is reminded", lambda: "your vote" in person.ask("GET", "/my/notifications")[2])
     assert "The Initiative New Office" in words(person.ask("GET", "/my/network")[2])
     check_widths([f"http://127.0.0.1:{members.port}/my/network", f"http://127.0.0.1:{members.port}/my/network?power=policy",
