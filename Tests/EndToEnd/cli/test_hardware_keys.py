@@ -42,7 +42,7 @@ class HardwareKeyTests(RunningNetwork):
         self.drec("device", "register", "--external-id", "ROOF", "--capacity-kw", "20", "--country", "KEN",
                   "--commissioned", "2021-03-01", "--latitude", "-1.28", "--longitude", "36.82", *owner)
         days = self.write("days.csv", "device,start,end,wh\nROOF,2025-03-01,2025-03-02,40000.5\n")
-        self.assertIn("minted", self.drec("readings", "submit", days, *owner).stdout)
+        self.assertIn("issued DREC", self.drec("readings", "submit", days, *owner).stdout)
         self.assertIn(f"{key}.carry", os.listdir(self.path("state/drec")))
         self.drec("document", "send", "--to", "A1", "--subject", "Hello", "--note", "From a token", *owner)
         self.assertIn("already has a key admin", self.drec("key", "new", self.uri(), code=2).stderr)

@@ -226,7 +226,7 @@ class StandingTests(PortalNetwork):
                 page = self.text(html.unescape(address[0]))
                 shown += re.findall(r"(?s)<li>.*?</li>", page.split('<ul class="feed">')[1].split("</ul>")[0])
                 address = re.findall(r'rel="next" href="([^"]*)"', page)
-            command = shlex.split(re.search(r"drec (\w+ list)", page).group(1))
+            command = shlex.split(re.search(r"drec ([\w-]+ list)", page).group(1))
             lines = self.drec(*command).stdout.splitlines()
             for item, row, entry, line in zip(items, rows, shown, lines, strict=True):
                 verdicts = self.check(item)
