@@ -1,40 +1,7 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-// Every target of ours: Swift 6 mode, no warnings, explicit existentials, imports that say what
-// they show.
-let house: [SwiftSetting] = [
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .treatAllWarnings(as: .error),
-]
-
-// The run-time checks for overlapping access to memory take a twelfth of a node's time in the
-// targets that handle each reading. Debug builds, and so the tests, keep them.
-let uncheckedAccess: [SwiftSetting] = [
-    .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
-]
-
-let protobuf = Target.Dependency.product(name: "SwiftProtobuf", package: "swift-protobuf")
-let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
-let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics")
-let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
-let sqlite = Target.Dependency.product(name: "GRDBSQLite", package: "GRDB.swift")
-let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
-let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
-let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
-let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
-let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
-let nioHTTPTypes = Target.Dependency.product(name: "NIOHTTPTypes", package: "swift-nio-extras")
-let httpTypes = Target.Dependency.product(name: "HTTPTypes", package: "swift-http-types")
-let hummingbirdTesting = Target.Dependency.product(
-    name: "HummingbirdTesting", package: "hummingbird")
-let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
-let system = Target.Dependency.product(name: "SystemPackage", package: "swift-system")
-let lifecycle = Target.Dependency.product(
-    name: "ServiceLifecycle", package: "swift-service-lifecycle")
-
+// The targets follow below, by layer. Sources/README.md says what each one does.
 let package = Package(
     name: "drec",
     products: [
@@ -59,7 +26,7 @@ let package = Package(
         // Start, graceful stop and signals.
         .package(
             url: "https://github.com/swift-server/swift-service-lifecycle.git", exact: "2.13.0"),
-        // The verbs' connection to a node, and a node's to those whom it tells of events.
+        // HTTP requests of commands, connectors and webhooks.
         .package(url: "https://github.com/swift-server/async-http-client.git", exact: "1.37.0"),
         // SQLite.
         .package(url: "https://github.com/groue/GRDB.swift.git", exact: "7.10.0"),
@@ -94,550 +61,526 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-numerics.git", exact: "1.1.1"),
         .package(url: "https://github.com/apple/swift-service-context.git", exact: "1.5.1"),
     ],
-    targets: [
-        .systemLibrary(
-            name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
-        // Hashes, and the certificate around a node's TLS key.
-        .systemLibrary(
-            name: "CLibcrypto", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
-        // QR codes of printed statements.
-        .systemLibrary(
-            name: "CQRCode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
-        // Loads the modules of hardware tokens, and reads their URIs.
-        .systemLibrary(
-            name: "CP11Kit", pkgConfig: "p11-kit-1", providers: [.apt(["libp11-kit-dev"])]),
-        // The strength of passwords.
-        .systemLibrary(name: "CZxcvbn", providers: [.apt(["libzxcvbn-dev"])]),
-        // Compressed files and workbooks of meter reads.
-        .systemLibrary(
-            name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev"])]),
-        .systemLibrary(name: "CExpat", pkgConfig: "expat", providers: [.apt(["libexpat1-dev"])]),
-        // Says which commit was built. Only this file is compiled anew for another one.
-        .target(
-            name: "CCommit",
-            cSettings: [
-                .define("DREC_COMMIT", to: "\"\(Context.environment["DREC_COMMIT"] ?? "")\"")
-            ]),
-        .target(
-            name: "IndirectPackages",
-            dependencies: [
-                .product(name: "Algorithms", package: "swift-algorithms"),
-                .product(name: "AsyncAlgorithms", package: "swift-async-algorithms"),
-                .product(name: "Atomics", package: "swift-atomics"),
-                .product(name: "SwiftASN1", package: "swift-asn1"),
-                .product(name: "X509", package: "swift-certificates"),
-                .product(name: "Crypto", package: "swift-crypto"),
-                .product(name: "Tracing", package: "swift-distributed-tracing"),
-                .product(
-                    name: "RawStructuredFieldValues", package: "swift-http-structured-headers"),
-                .product(name: "NIOHTTP2", package: "swift-nio-http2"),
-                .product(name: "NIOTransportServices", package: "swift-nio-transport-services"),
-                .product(name: "RealModule", package: "swift-numerics"),
-                .product(name: "ServiceContextModule", package: "swift-service-context"),
-            ], swiftSettings: house),
-        // What SQLite can be told from C only.
-        .target(name: "CStorage", dependencies: [sqlite]),
-        // Re-encodes photos with libturbojpeg, and reads their orientation with libexif.
-        .target(
-            name: "CPhotos", linkerSettings: [.linkedLibrary("turbojpeg"), .linkedLibrary("exif")]),
-        .target(
-            name: "Wire", dependencies: [protobuf],
-            exclude: [
-                "transaction.proto", "vote.proto", "receipt.proto", "state.proto", "block.proto",
-                "consensus.proto", "snapshot.proto", "profile.proto", "generate.sh",
-                "make-fields.py",
-            ], swiftSettings: uncheckedAccess),
-        // The tables of countries, as data in the program.
-        .target(name: "CCountries"),
-        .target(
-            name: "Primitives",
-            dependencies: ["CCountries", "CLibcrypto", "CSodium", "Wire", protobuf],
-            exclude: [
-                "Countries/make-countries.py", "Countries/make-foreign-names.py",
-                "Countries/LICENSE.unicode", "Countries/countries.txt",
-                "Countries/foreign-names.txt",
-            ], swiftSettings: house),
-        // The PO files of the languages, as data in the program.
-        .target(name: "CTranslations", sources: ["translations.c"]),
-        .target(name: "CYields"),
-        .target(
-            name: "Localization", dependencies: ["CTranslations", "Primitives"],
-            exclude: ["translations.py"], swiftSettings: house),
-        .target(
-            name: "Shares", dependencies: ["Localization", "Primitives"], swiftSettings: house),
-        .target(name: "Merkle", dependencies: ["Primitives"], swiftSettings: house),
-        .target(
-            name: "Consensus", dependencies: ["Primitives", "Wire", protobuf],
-            swiftSettings: house),
-        .target(
-            name: "Ledger", dependencies: ["Primitives", "Wire", "Merkle", protobuf],
-            swiftSettings: house + uncheckedAccess),
-        // Checks proof files with no store, network, node or ledger in it.
-        .target(
-            name: "Verifier", dependencies: ["Primitives", "Wire", "Merkle", protobuf],
-            swiftSettings: house),
-        // Matches consumption with proved energy. It has no file, network or clock.
-        .target(
-            name: "Claims",
-            dependencies: [
-                "Primitives", "Wire", "Merkle", "Verifier",
-                .product(name: "HeapModule", package: "swift-collections"),
-            ],
-            resources: [
-                .embedInCode("Report/report-1.html"), .embedInCode("Report/report-2.html"),
-            ],
-            swiftSettings: house),
-        .target(
-            name: "Replica",
-            dependencies: ["Primitives", "Wire", "Merkle", "Consensus", "Ledger", protobuf],
-            swiftSettings: house),
-        // Describes each action, event, record and list once, for all that show or take them.
-        .target(
-            name: "Catalogue",
-            dependencies: ["Localization", "Primitives", "Wire", "Merkle", "Ledger", protobuf],
-            swiftSettings: house),
-        .target(
-            name: "Store",
-            dependencies: [
-                "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "CStorage", grdb,
-                sqlite, protobuf,
-            ],
-            swiftSettings: house + uncheckedAccess),
-        .target(
-            name: "Registry", dependencies: ["Shares", "Primitives", grdb, sqlite],
-            swiftSettings: house),
-        .target(
-            name: "Peering",
-            dependencies: [
-                "Primitives", "CLibcrypto", nioCore, nioPosix, nioSSL, lifecycle, logging, metrics,
-                .product(name: "NIOFoundationCompat", package: "swift-nio"),
-                .product(name: "NIOTLS", package: "swift-nio"),
-            ], swiftSettings: house),
-        .target(
-            name: "Node",
-            dependencies: [
-                "CSodium", "Shares", "Primitives", "Wire", "Merkle", "Consensus", "Ledger",
-                "Catalogue", "Verifier",
-                "Replica", "Store", "Registry", "Peering", "Gateway", lifecycle, logging, metrics,
-            ], swiftSettings: house),
-        .target(
-            name: "Screen", dependencies: ["Localization", "Primitives"], swiftSettings: house),
-        .target(
-            name: "Intake",
-            dependencies: [
-                "Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf,
-                .product(name: "OrderedCollections", package: "swift-collections"),
-            ],
-            swiftSettings: house),
-        // Reads what loggers and payment systems push. It has no file, network or clock.
-        .target(name: "Gzip", dependencies: ["CMinizip"], swiftSettings: house),
-        .target(name: "Parquet", dependencies: ["Gzip"], swiftSettings: house),
-        .target(
-            name: "Inboxes", dependencies: ["Primitives", "Intake"],
-            swiftSettings: house),
-        // HTML that is escaped by construction, and how it looks.
-        .target(
-            name: "Markup", dependencies: ["Localization", "Primitives", "Verifier", "CQRCode"],
-            resources: [
-                .embedInCode("Styles/base.css"), .embedInCode("Styles/parts.css"),
-                .embedInCode("Styles/graphics.css"), .embedInCode("Styles/tables.css"),
-                .embedInCode("Styles/forms.css"), .embedInCode("Styles/navigation.css"),
-                .embedInCode("Styles/components.css"), .embedInCode("Styles/phone.css"),
-                .embedInCode("Styles/market.css"), .embedInCode("Styles/print.css"),
-            ],
-            swiftSettings: house),
-        // The market's cards and filters, which public pages and the portal share.
-        .target(
-            name: "MarketViews",
-            dependencies: [
-                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Claims", "Markup",
-            ],
-            swiftSettings: house),
-        // Parses the manual's Markdown.
-        .systemLibrary(
-            name: "CMarkdown",
-            providers: [.apt(["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"])]),
-        // Declares the manual's files. Only executables depend on CManualFiles, which has their
-        // bytes, so that an edited page recompiles no library.
-        .systemLibrary(name: "CManual"),
-        .target(name: "Manual", dependencies: ["CManual", "CMarkdown"], swiftSettings: house),
-        .target(name: "CManualFiles", exclude: ["manual.css"]),
-        // The scripts, the map and the picture of public pages, as data in the program.
-        .target(name: "CPageFiles"),
-        .target(
-            name: "Pages",
-            dependencies: [
-                "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
-                "Gateway", "Claims", "Manual",
-                "Markup", "MarketViews", "CPageFiles", hummingbird, httpTypes, nioCore,
-            ],
-            exclude: ["BrowserVerifier", "Map/make-world.py", "Map/world.txt", "Site/share.png"],
-            swiftSettings: house),
-        .target(
-            name: "API",
-            dependencies: [
-                "Shares", "Outbound",
-                "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
-                "Gateway",
-                hummingbird,
-                httpTypes, nioHTTPTypes, nioCore, nioHTTP1, logging, protobuf,
-            ], swiftSettings: house),
-        // Keeps the requests that a node makes for its users away from private networks.
-        .target(
-            name: "Outbound",
-            dependencies: [
-                nioCore, nioPosix, nioSSL,
-                .product(name: "AsyncHTTPClient", package: "async-http-client"),
-            ], swiftSettings: house),
-        // Fetches daily energy from vendors' monitoring services.
-        .target(
-            name: "Connectors",
-            dependencies: [
-                "Primitives", "Intake", "Outbound", nioCore, nioHTTP1, nioSSL,
-                .product(name: "NIOHTTPCompression", package: "swift-nio-extras"),
-                .product(name: "AsyncHTTPClient", package: "async-http-client"),
-            ], resources: [.embedInCode("connectors.json")], swiftSettings: house),
-        // Tells others of events: messages of Standard Webhooks.
-        .target(
-            name: "Webhooks",
-            dependencies: [
-                "Outbound",
-                "Primitives", "Catalogue", "Gateway", "API", lifecycle, logging, nioCore, nioPosix,
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "AsyncHTTPClient", package: "async-http-client"),
-            ], swiftSettings: house),
-        .target(
-            name: "Client",
-            dependencies: [
-                "Shares", "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake",
-                grdb,
-                protobuf, nioCore, nioSSL,
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "AsyncHTTPClient", package: "async-http-client"),
-            ], swiftSettings: house),
-        .target(
-            name: "Workflows",
-            dependencies: [
-                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client", "Claims",
-                "Intake", "Screen", "Verifier", protobuf,
-            ], swiftSettings: house),
-        // The portal's database, logins, keys and scheduler.
-        .target(
-            name: "Custody",
-            dependencies: [
-                "Shares", "CPhotos", "CSodium", "CZxcvbn", "Catalogue", "Client", "Intake",
-                "Ledger",
-                "Localization", "Primitives", "Wire", "Workflows", grdb, logging, metrics, nioPosix,
-                lifecycle, subprocess, protobuf, system,
-            ], swiftSettings: house),
-        // Uploads, vendors, inboxes and databases: the ways in which readings arrive.
-        .target(
-            name: "Recording",
-            dependencies: [
-                "Shares", "Catalogue", "Client", "Connectors", "Custody", "Inboxes", "Intake",
-                "Ledger",
-                "Localization", "Primitives", "Wire", grdb, logging, subprocess, system,
-            ], swiftSettings: house),
-        // Orders, reports, notifications and housekeeping.
-        .target(
-            name: "Routines",
-            dependencies: [
-                "Shares", "Catalogue", "Claims", "Client", "Custody", "Intake", "Ledger",
-                "Localization",
-                "Primitives", "Recording", "Screen", "Wire", "Workflows", grdb, logging, lifecycle,
-                subprocess, system,
-            ], swiftSettings: house),
-        // Parses the requests that pages and endpoints share.
-        .target(
-            name: "FormData",
-            dependencies: [
-                "Shares", "Catalogue", "Claims", "Client", "Custody", "Intake", "Localization",
-                "Markup",
-                "Primitives", "Recording", "Routines", "Workflows", httpTypes, hummingbird, nioCore,
-            ], swiftSettings: house),
-        // The portal's interfaces for programs.
-        .target(
-            name: "Endpoints",
-            dependencies: [
-                "Shares", "Catalogue", "Claims", "Client", "Custody", "FormData", "Gzip", "Inboxes",
-                "Intake",
-                "Ledger", "Localization", "Primitives", "Recording", "Routines", "Wire",
-                "Workflows", httpTypes, hummingbird, nioCore, lifecycle, protobuf,
-            ], swiftSettings: house),
-        // Routing, layout, forms and lists of the portal's pages.
-        .target(
-            name: "PortalKit",
-            dependencies: [
-                "Shares", "Catalogue", "Client", "Custody", "FormData", "Intake", "Ledger",
-                "Localization",
-                "Markup", "Primitives", "Recording", "Wire", "Workflows", httpTypes, hummingbird,
-                nioCore, protobuf,
-            ], swiftSettings: house),
-        // The pages of the portal. These three do not import each other.
-        .target(
-            name: "FleetPages",
-            dependencies: [
-                "Catalogue", "Client", "Connectors", "Custody", "FormData", "Inboxes", "Intake",
-                "Ledger", "Localization", "Markup", "PortalKit", "Primitives", "Recording",
-                "Routines", "Wire", "Workflows", httpTypes, hummingbird,
-            ], swiftSettings: house),
-        .target(
-            name: "TradePages",
-            dependencies: [
-                "Shares", "Catalogue", "Claims", "Client", "Custody", "FormData", "Intake",
-                "Ledger",
-                "Localization", "MarketViews", "Markup", "PortalKit", "Primitives", "Recording",
-                "Routines", "Wire", "Workflows", httpTypes, hummingbird, protobuf,
-            ], swiftSettings: house),
-        .target(
-            name: "AccountPages",
-            dependencies: [
-                "Shares", "Catalogue", "Client", "Custody", "FormData", "Ledger", "Localization",
-                "Markup",
-                "PortalKit", "Primitives", "Routines", "Wire", "Workflows", httpTypes, hummingbird,
-            ], swiftSettings: house),
-        // The overview, the search, and the list of all pages.
-        .target(
-            name: "Portal",
-            dependencies: [
-                "AccountPages", "Catalogue", "Client", "Custody", "FleetPages", "FormData",
-                "Intake", "Ledger", "Localization", "Markup", "PortalKit", "Primitives",
-                "Recording", "Routines", "TradePages", "Wire", "Workflows", httpTypes, hummingbird,
-            ], swiftSettings: house),
-        // The ledger as Parquet tables.
-        .target(
-            name: "Archive",
-            dependencies: [
-                "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "API", "Client",
-                "Parquet", protobuf,
-            ],
-            resources: [
-                .embedInCode("SQL/duckdb.sql"), .embedInCode("SQL/spark.sql"),
-                .embedInCode("SQL/views.sql"), .embedInCode("SQL/audit.sql"),
-            ],
-            swiftSettings: house),
-        .target(
-            name: "Commands",
-            dependencies: [
-                "Shares", "Archive", "Screen", "CP11Kit", "CYields",
-                "Connectors", "Outbound",
-                "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
-                "Replica",
-                "Store",
-                "Registry", "Gateway", "Intake", "Client", "Workflows", "Peering", "Node", "API",
-                "Markup", "Claims", "Manual",
-                "Pages", "Custody", "Recording", "Routines", "Endpoints", "Webhooks", "CCommit",
-                "CSodium", "CStorage", "FormData", sqlite,
-                hummingbird, httpTypes, lifecycle, logging, metrics, protobuf, nioCore, nioPosix,
-                nioSSL,
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "AsyncHTTPClient", package: "async-http-client"),
-                .product(name: "Configuration", package: "swift-configuration"),
-            ], swiftSettings: house),
-        .executableTarget(
-            name: "drec", dependencies: ["CManualFiles", "Commands", "Portal"], exclude: ["Manual"],
-            swiftSettings: house),
-        // Not a part of drec: whole networks in one thread, from seeds.
-        .target(
-            name: "Simulator",
-            dependencies: [
-                "Primitives", "Wire", "Merkle", "Consensus", "Ledger", "Verifier", "Replica",
-                protobuf,
-            ], swiftSettings: house),
-        .executableTarget(
-            name: "simulate",
-            dependencies: [
-                "Simulator", .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ], swiftSettings: house),
-        .target(
-            name: "Gateway",
-            dependencies: ["Primitives", "Merkle", "Ledger", "Catalogue", "Verifier", "Wire"],
-            swiftSettings: house),
-
-        // What several test targets need; no product contains them.
-        .target(
-            name: "SampleNetworks",
-            dependencies: ["Ledger", "Primitives", "Wire", protobuf],
-            path: "Tests/SampleNetworks", swiftSettings: house),
-        .target(
-            name: "ListedGateway",
-            dependencies: ["Gateway", "Ledger", "Catalogue", "Primitives", "Wire"],
-            path: "Tests/ListedGateway", swiftSettings: house),
-        .target(name: "Mutations", path: "Tests/Mutations", swiftSettings: house),
-        .testTarget(
-            name: "PrimitivesTests", dependencies: ["Primitives", "Mutations"],
-            exclude: ["make-signature-vectors.py"], swiftSettings: house),
-        .target(
-            name: "PageText", path: "Tests/PageText",
-            swiftSettings: house),
-        .testTarget(
-            name: "LocalizationTests",
-            dependencies: ["Localization", "Markup", "Mutations", "PageText", "Primitives"],
-            swiftSettings: house),
-        .testTarget(
-            name: "MerkleTests", dependencies: ["Merkle", "Primitives"], exclude: ["Vectors"],
-            swiftSettings: house),
-        .testTarget(
-            name: "ConsensusTests",
-            dependencies: ["Consensus", "Primitives", "Wire", "Mutations", protobuf],
-            swiftSettings: house),
-        .testTarget(
-            name: "LedgerTests",
-            dependencies: [
-                "Ledger", "Merkle", "Primitives", "Wire", "SampleNetworks", "Mutations", protobuf,
-            ], exclude: ["reservation_model.py"], swiftSettings: house),
-        .testTarget(
-            name: "ScreenTests",
-            dependencies: [
-                "Screen", "Catalogue", "Intake", "Localization", "Primitives", "Wire", "Mutations",
-            ],
-            swiftSettings: house),
-        .testTarget(
-            name: "IntakeTests",
-            dependencies: ["Localization", "Intake", "Primitives", "Wire", "Mutations"],
-            exclude: ["Exports"], swiftSettings: house),
-        .testTarget(
-            name: "ParquetTests", dependencies: ["Parquet", "Gzip", "Mutations"],
-            swiftSettings: house),
-        .testTarget(
-            name: "InboxesTests",
-            dependencies: ["Inboxes", "Gzip", "Intake", "Primitives", "Mutations"],
-            swiftSettings: house),
-        .testTarget(
-            name: "PagesTests",
-            dependencies: [
-                "PageText", "Localization", "Pages", "Markup", "Gateway", "Ledger", "Catalogue",
-                "Merkle", "Verifier",
-                "Primitives", "Wire", "ListedGateway", "Mutations", hummingbird, httpTypes, nioCore,
-                hummingbirdTesting, protobuf,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "APITests",
-            dependencies: [
-                "Shares", "Outbound",
-                "Localization", "API", "Webhooks", "Gateway", "Ledger", "Catalogue", "Merkle",
-                "Verifier",
-                "Primitives", "Wire",
-                hummingbird, httpTypes, nioCore, hummingbirdTesting, protobuf, "Mutations",
-                "ListedGateway", logging, lifecycle,
-                .product(name: "NIOEmbedded", package: "swift-nio"),
-            ], swiftSettings: house),
-        .testTarget(
-            name: "ReplicaTests",
-            dependencies: [
-                "Replica", "Consensus", "Ledger", "Merkle", "Primitives", "Wire",
-                "SampleNetworks", "Mutations", protobuf,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "SimulatorTests", dependencies: ["Simulator", "Mutations"],
-            resources: [.copy("Seeds.txt")], swiftSettings: house),
-        .testTarget(
-            name: "StoreTests",
-            dependencies: [
-                "Store", "Replica", "Ledger", "Catalogue", "Merkle", "Verifier", "Primitives",
-                "Wire",
-                "SampleNetworks", "Mutations", grdb, protobuf,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "VerifierTests",
-            dependencies: [
-                "Verifier", "Merkle", "Primitives", "Wire", "Ledger", "Catalogue", "Replica",
-                "Store", "SampleNetworks", "Mutations", "CSodium", protobuf,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "ConnectorsTests",
-            dependencies: ["Connectors", "Intake", "Primitives", "Mutations", nioHTTP1],
-            swiftSettings: house),
-        .testTarget(
-            name: "ClaimsTests", dependencies: ["Claims", "Primitives", "Mutations"],
-            swiftSettings: house),
-        .testTarget(
-            name: "RegistryTests", dependencies: ["Registry", "Primitives", grdb],
-            swiftSettings: house),
-        .testTarget(
-            name: "PeeringTests",
-            dependencies: [
-                "Peering", "Primitives", nioCore, nioPosix, nioSSL, lifecycle, logging,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "NodeTests",
-            dependencies: [
-                "PageText", "Localization", "Node", "Gateway", "Store", "Registry", "Peering",
-                "Replica", "Consensus",
-                "Ledger", "Catalogue", "Merkle", "Verifier", "Primitives", "Wire", "SampleNetworks",
-                "API", "Pages", "Archive", "Parquet", grdb, lifecycle, logging, metrics, protobuf,
-                hummingbird,
-                hummingbirdTesting, httpTypes, nioCore, subprocess, system,
-            ], exclude: ["Answers/Recorded"],
-            swiftSettings: house),
-        .testTarget(
-            name: "ClientTests",
-            dependencies: [
-                "Localization", "Catalogue", "Client", "Intake", "Ledger", "Mutations",
-                "Primitives", "Wire",
-            ],
-            swiftSettings: house),
-        // Has no tests, but needs `@testable`. Each target of pages has its own tests, so that an
-        // edit to a page recompiles few of them.
-        .testTarget(
-            name: "PortalSamples",
-            dependencies: [
-                "Client", "FormData", "Ledger", "Localization", "Markup", "PageText", "PortalKit",
-                "Primitives", "Wire",
-            ], swiftSettings: house),
-        .testTarget(
-            name: "PortalTests",
-            dependencies: [
-                "Shares", "Catalogue", "Client", "Connectors", "Custody", "Endpoints", "FormData",
-                "Intake",
-                "Ledger", "Localization", "Mutations", "PortalSamples", "Primitives", "Recording",
-                "Routines", "Wire", "Workflows", grdb, logging,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "FleetPagesTests",
-            dependencies: [
-                "Catalogue", "Client", "Custody", "FleetPages", "FormData", "Intake", "Ledger",
-                "Localization", "Markup", "Portal", "PortalKit", "PortalSamples", "Primitives",
-                "Recording", "Routines", "Wire", grdb,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "TradePagesTests",
-            dependencies: [
-                "Catalogue", "Client", "Custody", "FormData", "Ledger", "Localization", "Markup",
-                "PortalKit", "PortalSamples", "Primitives", "Routines", "TradePages", "Wire",
-                "Workflows", protobuf,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "AccountPagesTests",
-            dependencies: [
-                "AccountPages", "Catalogue", "Client", "Custody", "FormData",
-                "Ledger", "Localization", "Markup", "PortalKit", "PortalSamples", "Primitives",
-                "Wire", "Workflows", httpTypes,
-            ], swiftSettings: house),
-        .testTarget(
-            name: "CommandsTests",
-            dependencies: [
-                "Shares", "Localization", "API", "Client", "Workflows", "Commands", "Ledger",
-                "Catalogue",
-                "Pages", "Peering", "Primitives", "Registry", "SampleNetworks", logging,
-            ],
-            swiftSettings: house),
-        .testTarget(
-            name: "WorldTests",
-            dependencies: [
-                "Mutations", "API", "Client", "Commands", "Ledger", "Node", "Pages", "Primitives",
-                "Registry", "Store", "Custody", "Recording", "Routines", "Endpoints", "Portal",
-                "Catalogue", "Intake", "Peering", "Wire", grdb, hummingbird, lifecycle, logging,
-                nioCore, nioHTTP1, .product(name: "AsyncHTTPClient", package: "async-http-client"),
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ], swiftSettings: house),
-        // All tests are one executable, which gets the manual's files through this small target.
-        .testTarget(
-            name: "TidyTests", dependencies: ["CManualFiles"], swiftSettings: house),
-    ],
     swiftLanguageModes: [.v6]
 )
+
+// MARK: - Settings and helpers
+
+// No warnings, explicit existentials, and imports that declare what they expose.
+let strict: [SwiftSetting] = [
+    .enableUpcomingFeature("ExistentialAny"),
+    .enableUpcomingFeature("InternalImportsByDefault"),
+    .enableUpcomingFeature("MemberImportVisibility"),
+    .treatAllWarnings(as: .error),
+]
+
+// The run-time checks for overlapping access to memory take a twelfth of a node's time in the
+// targets that handle each reading. Debug builds, and so the tests, keep them.
+let uncheckedAccess: [SwiftSetting] = [
+    .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
+]
+
+/// A folder of Swift libraries. Calling it declares one of them.
+struct Folder {
+    let path: String
+
+    @MainActor func callAsFunction(
+        _ name: String, uses: [Target.Dependency] = [], exclude: [String] = [],
+        embeds: [String] = [], settings: [SwiftSetting] = strict
+    ) -> Target {
+        .target(
+            name: name, dependencies: uses, path: "\(path)/\(name)", exclude: exclude,
+            resources: embeds.map(Resource.embedInCode), swiftSettings: settings)
+    }
+}
+
+let system: Folder = .init(path: "Sources/System")
+let core: Folder = .init(path: "Sources/Core")
+let common: Folder = .init(path: "Sources/Common")
+let energy: Folder = .init(path: "Sources/Energy")
+let node: Folder = .init(path: "Sources/Node")
+let web: Folder = .init(path: "Sources/Web")
+let sdk: Folder = .init(path: "Sources/SDK")
+let portal: Folder = .init(path: "Sources/Portal")
+let programs: Folder = .init(path: "Sources/Programs")
+let support: Folder = .init(path: "Tests/Support")
+
+func systemLibrary(_ name: String, pkgConfig: String? = nil, apt: String...) -> Target {
+    .systemLibrary(
+        name: name, path: "Sources/System/\(name)", pkgConfig: pkgConfig, providers: [.apt(apt)])
+}
+
+func cTarget(
+    _ name: String, uses: [Target.Dependency] = [], exclude: [String] = [],
+    sources: [String]? = nil, settings: [CSetting] = [], links: [String] = []
+) -> Target {
+    .target(
+        name: name, dependencies: uses, path: "Sources/System/\(name)", exclude: exclude,
+        sources: sources, cSettings: settings, linkerSettings: links.map { .linkedLibrary($0) })
+}
+
+@MainActor func executable(_ name: String, uses: [Target.Dependency]) -> Target {
+    .executableTarget(
+        name: name, dependencies: uses, path: "Sources/Programs/\(name)", swiftSettings: strict)
+}
+
+@MainActor func tests(
+    _ name: String, uses: [Target.Dependency], exclude: [String] = [], resources: [Resource] = [],
+    in folder: String = "Tests/Unit"
+) -> Target {
+    .testTarget(
+        name: name, dependencies: uses, path: "\(folder)/\(name)", exclude: exclude,
+        resources: resources, swiftSettings: strict)
+}
+
+func product(_ name: String, of package: String) -> Target.Dependency {
+    .product(name: name, package: package)
+}
+
+let argumentParser: Target.Dependency = product("ArgumentParser", of: "swift-argument-parser")
+let configuration: Target.Dependency = product("Configuration", of: "swift-configuration")
+let grdb: Target.Dependency = product("GRDB", of: "GRDB.swift")
+let heap: Target.Dependency = product("HeapModule", of: "swift-collections")
+let httpClient: Target.Dependency = product("AsyncHTTPClient", of: "async-http-client")
+let httpTesting: Target.Dependency = product("HummingbirdTesting", of: "hummingbird")
+let httpTypes: Target.Dependency = product("HTTPTypes", of: "swift-http-types")
+let hummingbird: Target.Dependency = product("Hummingbird", of: "hummingbird")
+let lifecycle: Target.Dependency = product("ServiceLifecycle", of: "swift-service-lifecycle")
+let logging: Target.Dependency = product("Logging", of: "swift-log")
+let metrics: Target.Dependency = product("Metrics", of: "swift-metrics")
+let nioCompression: Target.Dependency = product("NIOHTTPCompression", of: "swift-nio-extras")
+let nioCore: Target.Dependency = product("NIOCore", of: "swift-nio")
+let nioEmbedded: Target.Dependency = product("NIOEmbedded", of: "swift-nio")
+let nioFoundation: Target.Dependency = product("NIOFoundationCompat", of: "swift-nio")
+let nioHTTP1: Target.Dependency = product("NIOHTTP1", of: "swift-nio")
+let nioHTTPTypes: Target.Dependency = product("NIOHTTPTypes", of: "swift-nio-extras")
+let nioPosix: Target.Dependency = product("NIOPosix", of: "swift-nio")
+let nioSSL: Target.Dependency = product("NIOSSL", of: "swift-nio-ssl")
+let nioTLS: Target.Dependency = product("NIOTLS", of: "swift-nio")
+let orderedCollections: Target.Dependency = product("OrderedCollections", of: "swift-collections")
+let protobuf: Target.Dependency = product("SwiftProtobuf", of: "swift-protobuf")
+let sqlite: Target.Dependency = product("GRDBSQLite", of: "GRDB.swift")
+let subprocess: Target.Dependency = product("Subprocess", of: "swift-subprocess")
+let systemPackage: Target.Dependency = product("SystemPackage", of: "swift-system")
+
+// MARK: - System: C libraries, and files embedded in the program
+
+let commit: String = Context.environment["DREC_COMMIT"] ?? ""
+package.targets += [
+    // Signatures, encryption and password hashes.
+    systemLibrary("CSodium", pkgConfig: "libsodium", apt: "libsodium-dev"),
+    // Hashes, and the certificate around a node's TLS key.
+    systemLibrary("CLibcrypto", pkgConfig: "libcrypto", apt: "libssl-dev"),
+    // Workbooks and compressed files.
+    systemLibrary("CExpat", pkgConfig: "expat", apt: "libexpat1-dev"),
+    systemLibrary("CMinizip", pkgConfig: "minizip", apt: "libminizip-dev"),
+    // Parses the manual's Markdown.
+    systemLibrary("CMarkdown", apt: "libcmark-gfm-dev", "libcmark-gfm-extensions-dev"),
+    // Loads the modules of hardware tokens, and reads their URIs.
+    systemLibrary("CP11Kit", pkgConfig: "p11-kit-1", apt: "libp11-kit-dev"),
+    // QR codes of printed statements.
+    systemLibrary("CQRCode", pkgConfig: "libqrencode", apt: "libqrencode-dev"),
+    // The strength of passwords.
+    systemLibrary("CZxcvbn", apt: "libzxcvbn-dev"),
+    // Re-encodes photos, and reads their orientation.
+    cTarget("CPhotos", links: ["turbojpeg", "exif"]),
+    // A file layer and a setting of SQLite that need C.
+    cTarget("CStorage", uses: [sqlite]),
+    // Each kind of embedded data has its own target, so that a change recompiles little.
+    cTarget("CCommit", settings: [.define("DREC_COMMIT", to: "\"\(commit)\"")]),
+    cTarget("CCountries"),
+    cTarget("CTranslations", sources: ["translations.c"]),
+    cTarget("CYields"),
+    cTarget("CPageFiles"),
+    // Declares the manual's files. Only executables depend on CManualFiles, which has their
+    // bytes, so that an edited page recompiles no library.
+    systemLibrary("CManual"),
+    cTarget("CManualFiles", exclude: ["manual.css"]),
+    system(
+        "IndirectPackages",
+        uses: [
+            product("Algorithms", of: "swift-algorithms"),
+            product("AsyncAlgorithms", of: "swift-async-algorithms"),
+            product("Atomics", of: "swift-atomics"), product("Crypto", of: "swift-crypto"),
+            product("NIOHTTP2", of: "swift-nio-http2"),
+            product("NIOTransportServices", of: "swift-nio-transport-services"),
+            product("RawStructuredFieldValues", of: "swift-http-structured-headers"),
+            product("RealModule", of: "swift-numerics"),
+            product("ServiceContextModule", of: "swift-service-context"),
+            product("SwiftASN1", of: "swift-asn1"),
+            product("Tracing", of: "swift-distributed-tracing"),
+            product("X509", of: "swift-certificates"),
+        ]),
+]
+
+// MARK: - Core: the results that every member must compute alike
+
+package.targets += [
+    core("Wire", uses: [protobuf], settings: uncheckedAccess),
+    core(
+        "Primitives", uses: ["CCountries", "CLibcrypto", "CSodium", "Wire", protobuf],
+        exclude: [
+            "Countries/make-countries.py", "Countries/make-foreign-names.py",
+            "Countries/LICENSE.unicode", "Countries/countries.txt", "Countries/foreign-names.txt",
+        ]),
+    core("Merkle", uses: ["Primitives"]),
+    core("Consensus", uses: ["Primitives", "Wire", protobuf]),
+    core(
+        "Ledger", uses: ["Merkle", "Primitives", "Wire", protobuf],
+        settings: strict + uncheckedAccess),
+    core("Replica", uses: ["Consensus", "Ledger", "Merkle", "Primitives", "Wire", protobuf]),
+    core("Verifier", uses: ["Merkle", "Primitives", "Wire", protobuf]),
+]
+
+// MARK: - Common: shared by the layers below
+
+package.targets += [
+    common("Localization", uses: ["CTranslations", "Primitives"], exclude: ["translations.py"]),
+    common("Outbound", uses: [httpClient, nioCore, nioPosix, nioSSL]),
+    common(
+        "LedgerSchema", uses: ["Ledger", "Localization", "Merkle", "Primitives", "Wire", protobuf]),
+    common("FairShares", uses: ["Localization", "Primitives"]),
+    common("FileFormats", uses: ["CMinizip"]),
+]
+
+// MARK: - Energy: meter data, before and after the ledger
+
+package.targets += [
+    energy(
+        "Intake",
+        uses: [
+            "CExpat", "CMinizip", "Localization", "Primitives", "Wire", orderedCollections,
+            protobuf,
+        ]),
+    energy(
+        "Connectors",
+        uses: [
+            "Intake", "Outbound", "Primitives", httpClient, nioCompression, nioCore, nioHTTP1,
+            nioSSL,
+        ], embeds: ["connectors.json"]),
+    energy(
+        "Claims", uses: ["Merkle", "Primitives", "Verifier", "Wire", heap],
+        embeds: ["Report/report-1.html", "Report/report-2.html"]),
+    energy("FraudScreen", uses: ["Localization", "Primitives"]),
+]
+
+// MARK: - Node: disk and peers
+
+package.targets += [
+    node(
+        "Store",
+        uses: [
+            "CStorage", "Ledger", "LedgerSchema", "Merkle", "Primitives", "Verifier", "Wire", grdb,
+            protobuf, sqlite,
+        ], settings: strict + uncheckedAccess),
+    node(
+        "Peering",
+        uses: [
+            "CLibcrypto", "Primitives", lifecycle, logging, metrics, nioCore, nioFoundation,
+            nioPosix, nioSSL, nioTLS,
+        ]),
+    node("Gateway", uses: ["Ledger", "LedgerSchema", "Merkle", "Primitives", "Verifier", "Wire"]),
+    node("OffChainStore", uses: ["FairShares", "Primitives", grdb, sqlite]),
+    node(
+        "NodeRuntime",
+        uses: [
+            "Consensus", "CSodium", "FairShares", "Gateway", "Ledger", "LedgerSchema", "Merkle",
+            "OffChainStore", "Peering", "Primitives", "Replica", "Store", "Verifier", "Wire",
+            lifecycle, logging, metrics,
+        ]),
+]
+
+// MARK: - Web: the node's routes and public pages
+
+package.targets += [
+    web(
+        "NodeAPI",
+        uses: [
+            "FairShares", "Gateway", "Ledger", "LedgerSchema", "Localization", "Merkle", "Outbound",
+            "Primitives", "Verifier", "Wire", httpClient, httpTypes, hummingbird, lifecycle,
+            logging, nioCore, nioHTTP1, nioHTTPTypes, nioPosix, protobuf,
+        ]),
+    web(
+        "Explorer",
+        uses: [
+            "Claims", "CPageFiles", "Gateway", "Ledger", "LedgerSchema", "Localization",
+            "ManualReader", "Markup", "Merkle", "Primitives", "Verifier", "Wire", httpTypes,
+            hummingbird, nioCore,
+        ], exclude: ["BrowserVerifier", "Map/make-world.py", "Map/world.txt", "Site/share.png"]),
+    web(
+        "Markup",
+        uses: [
+            "Claims", "CQRCode", "Ledger", "LedgerSchema", "Localization", "Primitives", "Verifier",
+            "Wire",
+        ],
+        embeds: [
+            "Styles/base.css", "Styles/parts.css", "Styles/graphics.css", "Styles/tables.css",
+            "Styles/forms.css", "Styles/navigation.css", "Styles/components.css",
+            "Styles/phone.css", "Styles/market.css", "Styles/print.css",
+        ]),
+    web("ManualReader", uses: ["CManual", "CMarkdown"]),
+]
+
+// MARK: - SDK: using a node over HTTP
+
+package.targets += [
+    sdk(
+        "Client",
+        uses: [
+            "FairShares", "Intake", "Ledger", "LedgerSchema", "Localization", "Primitives", "Wire",
+            grdb, httpClient, nioCore, nioHTTP1, nioSSL, protobuf,
+        ]),
+    sdk(
+        "Workflows",
+        uses: [
+            "Claims", "Client", "FraudScreen", "Intake", "Ledger", "LedgerSchema", "Localization",
+            "Primitives", "Verifier", "Wire", protobuf,
+        ]),
+]
+
+// MARK: - Portal: a member's site for its participants
+
+package.targets += [
+    portal(
+        "PortalCore",
+        uses: [
+            "Client", "CPhotos", "CSodium", "CZxcvbn", "FairShares", "Intake", "Ledger",
+            "LedgerSchema", "Localization", "Primitives", "Wire", "Workflows", grdb, lifecycle,
+            logging, metrics, nioPosix, protobuf, subprocess, systemPackage,
+        ]),
+    portal(
+        "PortalImports",
+        uses: [
+            "Client", "Connectors", "FairShares", "Intake", "Ledger", "LedgerSchema",
+            "Localization", "PortalCore", "Primitives", "Wire", grdb, logging, subprocess,
+            systemPackage,
+        ]),
+    portal(
+        "PortalAutomation",
+        uses: [
+            "Claims", "Client", "FairShares", "FraudScreen", "Intake", "Ledger", "LedgerSchema",
+            "Localization", "PortalCore", "PortalImports", "Primitives", "Wire", "Workflows", grdb,
+            lifecycle, logging, subprocess, systemPackage,
+        ]),
+    portal(
+        "PortalAPI",
+        uses: [
+            "Claims", "Client", "FairShares", "FileFormats", "FormData", "Intake", "Ledger",
+            "LedgerSchema", "Localization", "PortalAutomation", "PortalCore", "PortalImports",
+            "Primitives", "Wire", "Workflows", httpTypes, hummingbird, lifecycle, nioCore, protobuf,
+        ]),
+    portal(
+        "FormData",
+        uses: [
+            "Claims", "Client", "FairShares", "Intake", "LedgerSchema", "Localization", "Markup",
+            "PortalAutomation", "PortalCore", "PortalImports", "Primitives", "Workflows", httpTypes,
+            hummingbird, nioCore,
+        ]),
+    portal(
+        "PortalKit",
+        uses: [
+            "Client", "FairShares", "FormData", "Intake", "Ledger", "LedgerSchema", "Localization",
+            "Markup", "PortalCore", "PortalImports", "Primitives", "Wire", "Workflows", httpTypes,
+            hummingbird, nioCore, protobuf,
+        ]),
+    portal(
+        "FleetPages",
+        uses: [
+            "Client", "Connectors", "FormData", "Intake", "Ledger", "LedgerSchema", "Localization",
+            "Markup", "PortalAutomation", "PortalCore", "PortalImports", "PortalKit", "Primitives",
+            "Wire", "Workflows", httpTypes, hummingbird,
+        ]),
+    portal(
+        "TradePages",
+        uses: [
+            "Claims", "Client", "FairShares", "FormData", "Intake", "Ledger", "LedgerSchema",
+            "Localization", "Markup", "PortalAutomation", "PortalCore", "PortalImports",
+            "PortalKit", "Primitives", "Wire", "Workflows", httpTypes, hummingbird, protobuf,
+        ]),
+    portal(
+        "AccountPages",
+        uses: [
+            "Client", "FairShares", "FormData", "Ledger", "LedgerSchema", "Localization", "Markup",
+            "PortalAutomation", "PortalCore", "PortalKit", "Primitives", "Wire", "Workflows",
+            httpTypes, hummingbird,
+        ]),
+    portal(
+        "PortalSite",
+        uses: [
+            "AccountPages", "Client", "FleetPages", "FormData", "Intake", "Ledger", "LedgerSchema",
+            "Localization", "Markup", "PortalAutomation", "PortalCore", "PortalImports",
+            "PortalKit", "Primitives", "TradePages", "Wire", "Workflows", httpTypes, hummingbird,
+        ]),
+]
+
+// MARK: - Programs: drec and the simulator
+
+package.targets += [
+    programs(
+        "Archive",
+        uses: [
+            "Client", "FileFormats", "Ledger", "LedgerSchema", "Merkle", "NodeAPI", "Primitives",
+            "Verifier", "Wire", protobuf,
+        ], embeds: ["SQL/duckdb.sql", "SQL/spark.sql", "SQL/views.sql", "SQL/audit.sql"]),
+    programs(
+        "Commands",
+        uses: [
+            "Archive", "CCommit", "Claims", "Client", "Connectors", "CP11Kit", "CSodium",
+            "CStorage", "CYields", "Explorer", "FairShares", "FormData", "FraudScreen", "Gateway",
+            "Intake", "Ledger", "LedgerSchema", "Localization", "ManualReader", "Markup", "Merkle",
+            "NodeAPI", "NodeRuntime", "OffChainStore", "Outbound", "Peering", "PortalAPI",
+            "PortalAutomation", "PortalCore", "PortalImports", "Primitives", "Replica", "Store",
+            "Verifier", "Wire", "Workflows", argumentParser, configuration, httpClient, httpTypes,
+            hummingbird, lifecycle, logging, metrics, nioCore, nioHTTP1, nioPosix, nioSSL, protobuf,
+            sqlite,
+        ]),
+    executable("drec", uses: ["CManualFiles", "Commands", "PortalSite"]),
+    programs(
+        "Simulator",
+        uses: [
+            "Consensus", "Ledger", "Merkle", "Primitives", "Replica", "Verifier", "Wire", protobuf,
+        ]),
+    executable("simulate", uses: ["Simulator", argumentParser]),
+]
+
+// MARK: - Tests
+
+package.targets += [
+    support("ListedGateway", uses: ["Gateway", "Ledger", "LedgerSchema", "Primitives", "Wire"]),
+    support("Mutations"),
+    support("PageText"),
+    support("SampleNetworks", uses: ["Ledger", "Primitives", "Wire", protobuf]),
+    // Has no tests, but needs `@testable`. Each target of pages has its own tests, so that an
+    // edit to a page recompiles few of them.
+    tests(
+        "PortalSamples",
+        uses: [
+            "Client", "FormData", "Ledger", "Localization", "Markup", "PageText", "PortalKit",
+            "Primitives", "Wire",
+        ], in: support.path),
+    tests(
+        "AccountPagesTests",
+        uses: [
+            "AccountPages", "Client", "FormData", "Ledger", "LedgerSchema", "Localization",
+            "Markup", "PortalCore", "PortalKit", "PortalSamples", "Primitives", "Wire", "Workflows",
+            httpTypes,
+        ]),
+    tests("ClaimsTests", uses: ["Claims", "Mutations", "Primitives"]),
+    tests(
+        "ClientTests",
+        uses: [
+            "Client", "Intake", "Ledger", "LedgerSchema", "Localization", "Mutations", "Primitives",
+            "Wire",
+        ]),
+    tests(
+        "CommandsTests",
+        uses: [
+            "Client", "Commands", "Explorer", "FairShares", "Ledger", "LedgerSchema",
+            "Localization", "NodeAPI", "OffChainStore", "Peering", "Primitives", "SampleNetworks",
+            "Workflows", logging,
+        ]),
+    tests("ConnectorsTests", uses: ["Connectors", "Intake", "Mutations", "Primitives", nioHTTP1]),
+    tests("ConsensusTests", uses: ["Consensus", "Mutations", "Primitives", "Wire", protobuf]),
+    tests(
+        "ExplorerTests",
+        uses: [
+            "Explorer", "Gateway", "Ledger", "LedgerSchema", "ListedGateway", "Localization",
+            "Markup", "Merkle", "Mutations", "PageText", "Primitives", "Verifier", "Wire",
+            httpTesting, httpTypes, hummingbird, nioCore, protobuf,
+        ]),
+    tests("FileFormatsTests", uses: ["FileFormats", "Mutations"]),
+    tests(
+        "FleetPagesTests",
+        uses: [
+            "Client", "FleetPages", "FormData", "Intake", "Ledger", "LedgerSchema", "Localization",
+            "Markup", "PortalAutomation", "PortalCore", "PortalImports", "PortalKit",
+            "PortalSamples", "PortalSite", "Primitives", "Wire", grdb,
+        ]),
+    tests(
+        "FraudScreenTests",
+        uses: [
+            "FraudScreen", "Intake", "LedgerSchema", "Localization", "Mutations", "Primitives",
+            "Wire",
+        ]),
+    tests(
+        "IntakeTests",
+        uses: ["FileFormats", "Intake", "Localization", "Mutations", "Primitives", "Wire"],
+        exclude: ["Exports"]),
+    tests(
+        "LedgerTests",
+        uses: ["Ledger", "Merkle", "Mutations", "Primitives", "SampleNetworks", "Wire", protobuf],
+        exclude: ["reservation_model.py"]),
+    tests(
+        "LocalizationTests",
+        uses: ["Localization", "Markup", "Mutations", "PageText", "Primitives"]),
+    tests("MerkleTests", uses: ["Merkle", "Primitives"], exclude: ["Vectors"]),
+    tests(
+        "NodeAPITests",
+        uses: [
+            "FairShares", "Gateway", "Ledger", "LedgerSchema", "ListedGateway", "Localization",
+            "Merkle", "Mutations", "NodeAPI", "Outbound", "Primitives", "Verifier", "Wire",
+            httpTesting, httpTypes, hummingbird, lifecycle, logging, nioCore, nioEmbedded, protobuf,
+        ]),
+    tests(
+        "NodeRuntimeTests",
+        uses: [
+            "Archive", "Consensus", "Explorer", "FileFormats", "Gateway", "Ledger", "LedgerSchema",
+            "Localization", "Merkle", "NodeAPI", "NodeRuntime", "OffChainStore", "PageText",
+            "Peering", "Primitives", "Replica", "SampleNetworks", "Store", "Verifier", "Wire", grdb,
+            httpTesting, httpTypes, hummingbird, lifecycle, logging, metrics, nioCore, protobuf,
+            subprocess, systemPackage,
+        ], exclude: ["Answers/Recorded"]),
+    tests("OffChainStoreTests", uses: ["OffChainStore", "Primitives", grdb]),
+    tests(
+        "PeeringTests",
+        uses: ["Peering", "Primitives", lifecycle, logging, nioCore, nioPosix, nioSSL]),
+    tests(
+        "PortalTests",
+        uses: [
+            "Client", "Connectors", "FairShares", "FormData", "Intake", "Ledger", "LedgerSchema",
+            "Localization", "Mutations", "PortalAPI", "PortalAutomation", "PortalCore",
+            "PortalImports", "PortalSamples", "Primitives", "Wire", "Workflows", grdb, logging,
+        ]),
+    tests(
+        "PrimitivesTests", uses: ["Mutations", "Primitives"], exclude: ["make-signature-vectors.py"]
+    ),
+    tests(
+        "ReplicaTests",
+        uses: [
+            "Consensus", "Ledger", "Merkle", "Mutations", "Primitives", "Replica", "SampleNetworks",
+            "Wire", protobuf,
+        ]),
+    tests("SimulatorTests", uses: ["Mutations", "Simulator"], resources: [.copy("Seeds.txt")]),
+    tests(
+        "StoreTests",
+        uses: [
+            "Ledger", "LedgerSchema", "Merkle", "Mutations", "Primitives", "Replica",
+            "SampleNetworks", "Store", "Verifier", "Wire", grdb, protobuf,
+        ]),
+    tests(
+        "TradePagesTests",
+        uses: [
+            "Client", "FormData", "Ledger", "LedgerSchema", "Localization", "Markup",
+            "PortalAutomation", "PortalCore", "PortalKit", "PortalSamples", "Primitives",
+            "TradePages", "Wire", "Workflows", protobuf,
+        ]),
+    tests(
+        "VerifierTests",
+        uses: [
+            "CSodium", "Ledger", "LedgerSchema", "Merkle", "Mutations", "Primitives", "Replica",
+            "SampleNetworks", "Store", "Verifier", "Wire", protobuf,
+        ]),
+    tests(
+        "WorldTests",
+        uses: [
+            "Client", "Commands", "Explorer", "Intake", "Ledger", "LedgerSchema", "Mutations",
+            "NodeAPI", "NodeRuntime", "OffChainStore", "Peering", "PortalAPI", "PortalAutomation",
+            "PortalCore", "PortalImports", "PortalSite", "Primitives", "Store", "Wire",
+            argumentParser, grdb, httpClient, hummingbird, lifecycle, logging, nioCore, nioHTTP1,
+        ], in: "Tests"),
+    // All tests are one executable, which gets the manual's files through this small target.
+    tests("TidyTests", uses: ["CManualFiles"], in: "Tests"),
+]
 
 // `Tests/run --stories` optimises only the tests that it runs.
 if let only = Context.environment["DREC_TEST_TARGET"] {

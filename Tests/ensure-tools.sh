@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # root is the script's
-# Installs what the tests need besides a build. To be sourced after Network/ensure-packages.sh:
+# Installs what the tests need besides a build. To be sourced after Network/Build/ensure-packages.sh:
 #
 #     ensure_python    a virtual environment with Tests/requirements.txt, first on the PATH; after missing_python
 #     ensure_tools     that, and the programs that end-to-end tests compare drec with, or drive it by

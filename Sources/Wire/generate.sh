@@ -4,5 +4,5 @@
 # Package.swift names, all on the PATH.
 set -eu
 cd "$(dirname "$0")"
-protoc --swift_out=. --swift_opt=Visibility=Package --swift_opt=UseAccessLevelOnImports=true ./*.proto
+protoc --swift_out=../Core/Wire --swift_opt=Visibility=Package --swift_opt=UseAccessLevelOnImports=true ./*.proto
 python3 make-fields.py

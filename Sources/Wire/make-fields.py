@@ -105,7 +105,7 @@ def python(found):
 
 def files():
     found = tables()
-    return {ROOT / "Sources/Pages/BrowserVerifier/fields.js": javascript(found),
+    return {ROOT / "Sources/Web/Explorer/BrowserVerifier/fields.js": javascript(found),
             ROOT / "Tests/ReferenceVerifier/proof_fields.py": python(found)}
 
 

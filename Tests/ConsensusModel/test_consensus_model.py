@@ -32,7 +32,7 @@ def test_a_vacuous_or_truncated_search_does_not_pass(tmp_path):
 
 
 def test_every_mutant_of_the_simulator_has_a_counterexample_or_a_reason():
-    source = (SOURCES / "Simulator/Mutant.swift").read_text()
+    source = (SOURCES / "Programs/Simulator/Mutant.swift").read_text()
     mutants = re.findall(r'name: "([^"]+)",\s+(?:deviations: \.(\w+)|replicaDeviations:)', source)
     assert len(mutants) == source.count(" Mutant(")
     found = {instance.settings["MUTANT"] for instance in MUTANTS}
@@ -40,6 +40,6 @@ def test_every_mutant_of_the_simulator_has_a_counterexample_or_a_reason():
 
 
 def test_the_model_cites_every_rule():
-    rules = re.findall(r"\*\*(C\d+) ", (SOURCES / "Consensus/Consensus.docc/Consensus.md").read_text())
+    rules = re.findall(r"\*\*(C\d+) ", (SOURCES / "Core/Consensus/Consensus.docc/Consensus.md").read_text())
     model = "".join(path.read_text() for path in model_spin.FOLDER.glob("*.pml"))
     assert set(re.findall(r"\bC\d+\b", model)) == set(rules)

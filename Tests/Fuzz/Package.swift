@@ -24,13 +24,7 @@ let package = Package(
         .systemLibrary(name: "CMinizip", path: "Sources/CMinizip", pkgConfig: "minizip"),
         .systemLibrary(name: "CExpat", path: "Sources/CExpat", pkgConfig: "expat"),
         .systemLibrary(name: "CLibcrypto", path: "Sources/CLibcrypto", pkgConfig: "libcrypto"),
-        .target(
-            name: "Wire", dependencies: [protobuf],
-            exclude: [
-                "transaction.proto", "vote.proto", "receipt.proto", "state.proto", "block.proto",
-                "consensus.proto", "snapshot.proto", "profile.proto", "generate.sh",
-                "make-fields.py",
-            ], swiftSettings: fuzzed),
+        .target(name: "Wire", dependencies: [protobuf], swiftSettings: fuzzed),
         .target(name: "CCountries"),
         .target(
             name: "Primitives",
@@ -68,11 +62,7 @@ let package = Package(
                 .product(name: "OrderedCollections", package: "swift-collections"),
             ],
             swiftSettings: fuzzed),
-        .target(name: "Gzip", dependencies: ["CMinizip"], swiftSettings: fuzzed),
-        .target(name: "Parquet", dependencies: ["Gzip"], swiftSettings: fuzzed),
-        .target(
-            name: "Inboxes", dependencies: ["Primitives", "Intake"],
-            swiftSettings: fuzzed),
+        .target(name: "FileFormats", dependencies: ["CMinizip"], swiftSettings: fuzzed),
         .target(
             name: "SampleNetworks", dependencies: ["Ledger", "Primitives", "Wire", protobuf],
             swiftSettings: fuzzed),
@@ -80,8 +70,7 @@ let package = Package(
             name: "Fuzz",
             dependencies: [
                 "Claims", "Intake", "Ledger", "Merkle", "Primitives", "SampleNetworks", "Verifier",
-                "Wire", "Inboxes", "Gzip", "Parquet",
-                protobuf,
+                "Wire", "FileFormats", protobuf,
             ],
             swiftSettings: fuzzed + [.unsafeFlags(["-parse-as-library"])],
             linkerSettings: [.unsafeFlags(["-sanitize=fuzzer,address"])]),

@@ -9,7 +9,7 @@ from typing import Any
 
 from proof_axes import EPOCH
 
-TEMPLATES = pathlib.Path(__file__).resolve().parents[2] / "Sources/Claims/Report"
+TEMPLATES = pathlib.Path(__file__).resolve().parents[2] / "Sources/Energy/Claims/Report"
 TAG = re.compile(r"\{\{(?:(?P<sign>[#^])(?P<section>[\w.]+)\}\}(?P<inside>.*?)\{\{/(?P=section)"
                  r"|(?P<name>[\w.]+)(?:\|(?P<filter>\w+))?)\}\}", re.DOTALL)
 ESCAPES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;"})

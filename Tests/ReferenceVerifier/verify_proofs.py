@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """A verifier of proof files that shares nothing with drec: it was written from the page
-Sources/drec/Manual/Internals/Proof-format.md and the .proto files alone. The steps are here; proof_pieces.py has what
+Sources/Manual/Internals/Proof-format.md and the .proto files alone. The steps are here; proof_pieces.py has what
 files are made of, proof_axes.py what entries did with energy and D-RECs, proof_verified.py what verified energy needs
 besides, proof_standing.py the D-RECs' standing, proof_disclosed.py fields of profiles, proof_fields.py the
 messages' fields, proof_sales.py escrow and consents, proof_parts.py the parts of reports.

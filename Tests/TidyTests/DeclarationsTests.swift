@@ -57,6 +57,6 @@ import Testing
     }
 
     private func file(_ text: String) -> SourceFile {
-        SourceFile(path: "Sources/Ledger/Seeded.swift", text: text)
+        SourceFile(path: "Sources/Core/Ledger/Seeded.swift", text: text)
     }
 }

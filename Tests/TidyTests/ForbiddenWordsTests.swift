@@ -43,17 +43,17 @@ import Testing
     @Test("an exemption holds for its file and word only, and must be needed")
     func exemptions() {
         let words = ForbiddenWords(exemptions: [
-            .init(path: "Sources/Store/Seeded.swift", text: "try!", reason: "seeded")
+            .init(path: "Sources/Node/Store/Seeded.swift", text: "try!", reason: "seeded")
         ])
-        let used = SourceFile(path: "Sources/Store/Seeded.swift", text: "try! a()\nb as! C\n")
+        let used = SourceFile(path: "Sources/Node/Store/Seeded.swift", text: "try! a()\nb as! C\n")
         #expect(words.violations(in: [used]).map(\.line) == [2])
         #expect(words.idleExemptions(in: [used]).isEmpty)
-        let idle = SourceFile(path: "Sources/Store/Seeded.swift", text: "try a()\n")
+        let idle = SourceFile(path: "Sources/Node/Store/Seeded.swift", text: "try a()\n")
         #expect(words.idleExemptions(in: [idle]).count == 1)
     }
 
     private func check(_ target: String, _ line: String) -> [Violation] {
-        let file = SourceFile(path: "Sources/\(target)/Seeded.swift", text: line + "\n")
+        let file = SourceFile(seededIn: target, text: line + "\n")
         return ForbiddenWords().violations(in: [file])
     }
 }

@@ -31,7 +31,7 @@ enum Housekeeping {
     static let machinePaths = ["work", "opt/swift", "root", "home", "Users"].map { "/" + $0 + "/" }
 
     /// The scripts that look where installers leave a toolchain.
-    static let mayLook: Set = ["Network/ensure-packages.sh"]
+    static let mayLook: Set = ["Network/Build/ensure-packages.sh"]
 
     static func pathViolations(in text: String, of path: String) -> [Violation] {
         let patterns = machinePaths.filter { !($0.contains("swift") && mayLook.contains(path)) }

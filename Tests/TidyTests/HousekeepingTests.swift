@@ -28,7 +28,7 @@ import Testing
 
     @Test("the manifest, the README and the container image name the tested Swift version")
     func swiftVersionsAgree() throws {
-        let script = try #require(Repository.text("Network/ensure-packages.sh"))
+        let script = try #require(Repository.text("Network/Build/ensure-packages.sh"))
         let match = try #require(script.firstMatch(of: /swift_version=((\d+\.\d+)\.\d+)/))
         for (path, text) in [
             ("Package.swift", "swift-tools-version: \(match.2)\n"),

@@ -3,13 +3,13 @@ import Testing
 /// A lot's status says nothing about frozen, doubted or withdrawn energy. Whatever people read
 /// must use `Standing`.
 @Suite struct LotStatusTests {
-    private static let targets: Set = ImportMatrix.portalTargets.union(["Pages", "Commands"])
+    private static let targets: Set = Layer.portal.targets.union(["Explorer", "Commands"])
 
     private static let exempt = [
         // Benchmarks move lots and show none.
-        "Sources/Commands/Bench/",
+        "Sources/Programs/Commands/Bench/",
         // An entry's page quotes its receipt, which never changes.
-        "Sources/Pages/Words/EventSentences.swift",
+        "Sources/Web/Explorer/Words/EventSentences.swift",
     ]
 
     private static let words = [
@@ -44,8 +44,8 @@ import Testing
             "client.all(\"/v1/lots?owner=A2&status=active\")", "lot.text(\"status\") == \"active\"",
         ])
     func findsSeeded(line: String) {
-        let found = ["Pages", "Portal", "Commands", "Store"].map { target in
-            violations(in: [SourceFile(path: "Sources/\(target)/Seeded.swift", text: line)]).count
+        let found = ["Explorer", "PortalSite", "Commands", "Store"].map { target in
+            violations(in: [SourceFile(seededIn: target, text: line)]).count
         }
         #expect(found == [1, 1, 1, 0])
     }

@@ -9,12 +9,10 @@ struct Manifest {
     let dependencies: [String: Set<String>]
 
     init(_ text: String) {
-        let target = /\.(?:target|executableTarget|testTarget)\(\s*name: "(\w+)"(.*?)swiftSettings/
-            .dotMatchesNewlines()
-        let list = /dependencies: \[(.*?)\]/.dotMatchesNewlines()
+        let target = /\n    \w+\(\s*"(\w+)"(?:,\s*uses: \[([^\]]*)\])?/
         dependencies = Dictionary(
             text.matches(of: target).map { match in
-                let names = match.2.firstMatch(of: list)?.1.matches(of: /"(\w+)"/) ?? []
+                let names = match.2?.matches(of: /"(\w+)"/) ?? []
                 return (String(match.1), Set(names.map { String($0.1) }))
             }, uniquingKeysWith: { $0.union($1) })
     }

@@ -6,6 +6,7 @@ import Testing
         let manifest = Manifest(try #require(Repository.text("Package.swift")))
         #expect(manifest.dependencies["Ledger"]?.contains("Merkle") == true)
         #expect(manifest.dependencies["LedgerTests"]?.contains("Mutations") == true)
+        #expect(Set(Layer.allCases.flatMap(\.targets)).isSubset(of: manifest.dependencies.keys))
         expectNone(manifest.violations(in: Repository.sources + Repository.tests))
     }
 
@@ -13,15 +14,16 @@ import Testing
     func findsUndeclared() {
         let manifest = Manifest(
             """
-            .target(name: "One", swiftSettings: house),
-            .target(
-                name: "Two", dependencies: ["One", .product(name: "Crypto", package: "x")],
-                swiftSettings: house),
-            .target(name: "Three", dependencies: ["Two"], swiftSettings: house),
+            package.targets += [
+                core("One"),
+                core(
+                    "Two", uses: ["One", protobuf]),
+                web("Three", uses: ["Two"], exclude: ["One"]),
+            ]
             """)
         let files = ["Two", "Three"].map { target in
-            SourceFile(path: "Sources/\(target)/File.swift", text: "import One\n")
+            SourceFile(path: "Sources/Core/\(target)/File.swift", text: "import One\n")
         }
-        #expect(manifest.violations(in: files).map(\.path) == ["Sources/Three/File.swift"])
+        #expect(manifest.violations(in: files).map(\.path) == ["Sources/Core/Three/File.swift"])
     }
 }

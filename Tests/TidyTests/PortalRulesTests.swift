@@ -5,7 +5,7 @@ import Testing
     private struct Rule {
         let texts: [String]
         let remedy: String
-        var targets = ImportMatrix.portalTargets
+        var targets = Layer.portal.targets
         /// The folders or files that may contain the texts.
         var owners: [String] = []
     }
@@ -14,15 +14,19 @@ import Testing
         Rule(
             texts: ["SystemClock", "WallClock.system", "Date()", "Date.now"],
             remedy: "use the context's clock",
-            targets: ImportMatrix.portalTargets.union(["Workflows"])),
-        Rule(texts: ["\"/my"], remedy: "use PortalURL", owners: ["Sources/Custody/Links/"]),
+            targets: Layer.portal.targets.union(["Workflows"])),
+        Rule(
+            texts: ["\"/my"], remedy: "use PortalURL", owners: ["Sources/Portal/PortalCore/Links/"]),
         Rule(
             texts: ["SELECT ", "UPDATE ", "DELETE FROM", "INSERT "], remedy: "call a service",
-            targets: ImportMatrix.portalTargets.subtracting(["Custody", "Recording", "Routines"])),
+            targets: Layer.portal.targets.subtracting([
+                "PortalCore", "PortalImports", "PortalAutomation",
+            ])),
         Rule(
             texts: ["cancelWhenGracefulShutdown"], remedy: "write a Routine",
             owners: [
-                "Sources/Custody/Scheduling/", "Sources/Endpoints/Platform/PlatformService.swift",
+                "Sources/Portal/PortalCore/Scheduling/",
+                "Sources/Portal/PortalAPI/Platform/PlatformService.swift",
             ]),
     ]
 
@@ -44,12 +48,12 @@ import Testing
     }
 
     @Test(arguments: [
-        ("Routines", "let now = SystemClock.now"), ("Workflows", "let now = Date()"),
-        ("TradePages", #".link("/my/market", text)"#), ("Endpoints", #"read("SELECT 1")"#),
-        ("Recording", "await cancelWhenGracefulShutdown {"),
+        ("PortalAutomation", "let now = SystemClock.now"), ("Workflows", "let now = Date()"),
+        ("TradePages", #".link("/my/market", text)"#), ("PortalAPI", #"read("SELECT 1")"#),
+        ("PortalImports", "await cancelWhenGracefulShutdown {"),
     ])
     func `a breach is found`(target: String, line: String) {
-        let file = SourceFile(path: "Sources/\(target)/Seeded.swift", text: line + "\n")
+        let file = SourceFile(seededIn: target, text: line + "\n")
         #expect(violations(in: [file]).count == 1)
     }
 }

@@ -16,9 +16,11 @@ enum Repository {
     static let tests: [SourceFile] = swiftFiles(below: "Tests")
 
     /// The names at top level, sorted.
-    static var topLevel: [String] {
+    static var topLevel: [String] { names(in: ".") }
+
+    static func names(in directory: String) -> [String] {
         let names = try? FileManager.default.contentsOfDirectory(
-            atPath: root.path(percentEncoded: false))
+            atPath: root.appending(path: directory).path(percentEncoded: false))
         return (names ?? []).sorted()
     }
 

@@ -7,11 +7,11 @@ enum Sizes {
     /// Files with one switch over all refusals or actions. Split up, it would need a `default`, and
     /// the compiler would no longer report a case that is missing.
     private static let tables = [
-        "Sources/Catalogue/AnyAction.swift",
-        "Sources/Catalogue/Chain/RefusalCode+Cause.swift",
-        "Sources/Client/Failures/RefusalCode+Remedy.swift",
-        "Sources/Client/Resources/Responses/V1+Action.swift",
-        "Sources/Ledger/Transactions/ActionName.swift",
+        "Sources/Common/LedgerSchema/AnyAction.swift",
+        "Sources/Common/LedgerSchema/Chain/RefusalCode+Cause.swift",
+        "Sources/SDK/Client/Failures/RefusalCode+Remedy.swift",
+        "Sources/SDK/Client/Resources/Responses/V1+Action.swift",
+        "Sources/Core/Ledger/Transactions/ActionName.swift",
     ]
 
     static func violations(in files: [SourceFile]) -> [Violation] {

@@ -63,6 +63,6 @@ import Testing
     }
 
     private func check(_ text: String) -> [Violation] {
-        Sizes.violations(in: [SourceFile(path: "Sources/Ledger/Seeded.swift", text: text)])
+        Sizes.violations(in: [SourceFile(path: "Sources/Core/Ledger/Seeded.swift", text: text)])
     }
 }

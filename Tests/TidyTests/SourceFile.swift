@@ -1,6 +1,6 @@
 /// A Swift file as the checks read it: line by line, as written and as bare code.
 struct SourceFile {
-    /// Relative to the repository, `Sources/Ledger/Refusal.swift`.
+    /// Relative to the repository, `Sources/Core/Ledger/Refusal.swift`.
     let path: String
     /// As written.
     let lines: [Substring]
@@ -13,10 +13,18 @@ struct SourceFile {
         code = SourceFile.split(CodeBlanking.blank(text))
     }
 
-    /// The target that a path below `Sources` belongs to.
+    /// An invented file, to show that a check finds a fault.
+    init(seededIn target: String, text: String) {
+        let layer = Layer(of: target)?.rawValue ?? "Attic"
+        self.init(path: "Sources/\(layer)/\(target)/Seeded.swift", text: text)
+    }
+
+    /// The folder below a layer or a group of tests. Other suites lie directly in `Tests`.
     var target: String {
-        let parts = path.split(separator: "/")
-        return parts.count > 2 ? String(parts[1]) : ""
+        let folders = path.split(separator: "/").dropLast()
+        let isGrouped = ["Sources/", "Tests/Unit/", "Tests/Support/"].contains(
+            where: path.hasPrefix)
+        return String(folders.dropFirst(isGrouped ? 2 : 1).first ?? "")
     }
 
     private static func split(_ text: String) -> [Substring] {

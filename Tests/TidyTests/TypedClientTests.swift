@@ -2,23 +2,24 @@ import Testing
 
 /// A misspelt key or path compiles, so clients of a node use typed resources only.
 @Suite struct TypedClientTests {
-    private static let targets: Set = ImportMatrix.portalTargets.union([
+    private static let targets: Set = Layer.portal.targets.union([
         "Client", "Workflows", "Commands",
     ])
 
     /// The folders that declare routes: the node's, and the portal's own for tokens and inboxes.
     private static let routeFolders = [
-        "Sources/Client/Resources/", "Sources/Endpoints/Tokens/",
-        "Sources/Endpoints/Inboxes/", "Sources/Custody/Keys/Authenticator+Tokens.swift",
-        "Sources/Recording/Inboxes/Inbox.swift",
+        "Sources/SDK/Client/Resources/", "Sources/Portal/PortalAPI/Tokens/",
+        "Sources/Portal/PortalAPI/Inboxes/",
+        "Sources/Portal/PortalCore/Keys/Authenticator+Tokens.swift",
+        "Sources/Portal/PortalImports/Inboxes/Inbox.swift",
     ]
 
     /// These read users' files, whose members are arbitrary and are checked one by one.
     private static let exempt = [
-        "Sources/Commands/Node/NodeConfiguration.swift",
-        "Sources/Recording/Files/JSONTable.swift",
+        "Sources/Programs/Commands/Node/NodeConfiguration.swift",
+        "Sources/Portal/PortalImports/Files/JSONTable.swift",
         // Passes ArgumentParser's description on, with the members that a type would drop.
-        "Sources/Commands/Names/HelpDump.swift",
+        "Sources/Programs/Commands/Names/HelpDump.swift",
     ]
 
     private static let untyped = [
@@ -54,8 +55,8 @@ import Testing
             "value as? [String: Any]",
         ])
     func findsSeeded(line: String) {
-        let found = ["Client", "Workflows", "Portal", "Commands", "API"].map { target in
-            violations(in: [SourceFile(path: "Sources/\(target)/Seeded.swift", text: line)]).count
+        let found = ["Client", "Workflows", "PortalSite", "Commands", "NodeAPI"].map { target in
+            violations(in: [SourceFile(seededIn: target, text: line)]).count
         }
         #expect(found == [1, 1, 1, 1, 0])
     }

@@ -104,7 +104,8 @@ def components(scratch: Path, plan: BuildPlan, table: Table) -> list[Component]:
     states = json.loads((scratch / "workspace-state.json").read_bytes())["object"]["dependencies"]
     found = [component for state in states for component in package_components(state, scratch, plan, table)]
     # This catches binary targets, and C targets outside a package's Sources.
-    unknown = plan.linked.difference(os.listdir(ROOT / "Sources"), *(component.modules for component in found))
+    own: list[str] = [target.name for target in ROOT.glob("Sources/*/*/")]
+    unknown = plan.linked.difference(own, *(component.modules for component in found))
     if unknown:
         raise Incomplete(f"The linked target {min(unknown)} has no known licence: add it to {TABLE}.")
     return found

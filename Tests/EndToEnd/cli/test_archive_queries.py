@@ -21,7 +21,7 @@ CHAINS = sorted({EVERY_KIND, "tour 100", "tour 101"}
 
 def archived(name):
     if not (RELEASED / name).is_dir() and not (KEPT / name).is_dir():
-        pytest.skip("NodeTests and WorldTests have not left their chains: Tests/run --all runs them first")
+        pytest.skip("NodeRuntimeTests and WorldTests have not left their chains: Tests/run --all runs them first")
     return ArchivedChain(name)
 
 
@@ -178,7 +178,7 @@ class TestEveryKind:
             assert read == chain.query(f"FROM raw_{table}"), table
 
     def test_the_examples_of_the_manual_work(self, chain):
-        page = pathlib.Path(ROOT, "Sources/drec/Manual/Reference/Archive-queries.md").read_text()
+        page = pathlib.Path(ROOT, "Sources/Manual/Reference/Archive-queries.md").read_text()
         program, held, redeemed, hourly = re.findall(r"```\w+\n(.*?)```", page, re.DOTALL)
         assert "audit_lots" in processes.run([sys.executable, "-c", program], cwd=chain.folder, check=True).stdout
         assert chain.summed(held) == {

@@ -74,12 +74,12 @@ def test_a_vendor_needs_only_a_description_and_a_fixture(name, folder):
 
 
 def test_every_built_in_connector_is_tested():
-    built_in = json.loads(pathlib.Path(ROOT, "Sources/Connectors/connectors.json").read_text())
+    built_in = json.loads(pathlib.Path(ROOT, "Sources/Energy/Connectors/connectors.json").read_text())
     assert {description["name"] for description in built_in} == {*VENDORS, *FIXTURES}
 
 
 def test_the_description_in_the_manual_works(folder):
-    page = pathlib.Path(ROOT, "Sources/drec/Manual/Reference/Connectors.md").read_text()
+    page = pathlib.Path(ROOT, "Sources/Manual/Reference/Connectors.md").read_text()
     example = json.loads(re.search(r'\{"name": "acme".*?\n\n', page, re.S)[0])
     Account("growatt", folder, extends=None, **example).works()
 

@@ -11,7 +11,7 @@ from harness import processes
 from harness.running_network import RunningNetwork
 from harness.settings import DREC, ROOT
 
-PAGE = os.path.join(ROOT, "Sources", "drec", "Manual", "Integrating.md")
+PAGE = os.path.join(ROOT, "Sources", "Manual", "Integrating.md")
 
 
 @unittest.skipUnless(shutil.which("protoc"), "there is no protoc")

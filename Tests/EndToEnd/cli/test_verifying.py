@@ -9,7 +9,7 @@ from harness import manual, processes
 from harness.proof_network import ProofNetwork
 from harness.settings import DREC, ROOT
 
-PAGE = os.path.join(ROOT, "Sources", "drec", "Manual", "Verifying.md")
+PAGE = os.path.join(ROOT, "Sources", "Manual", "Verifying.md")
 
 
 @unittest.skipUnless(shutil.which("curl") and shutil.which("sha256sum"), "there is no curl")

@@ -15,10 +15,10 @@ from harness.cluster import Node, bare_environment
 from harness.released_network import ReleasedNetwork
 from harness.settings import DREC, RELEASED, ROOT
 
-sys.path.append(os.path.join(ROOT, "Network"))
+sys.path.append(os.path.join(ROOT, "Network", "Analytics"))
 import archive_queries
 
-#: Where NodeTests and WorldTests leave their chains.
+#: Where NodeRuntimeTests and WorldTests leave their chains.
 KEPT = pathlib.Path(os.environ.get("DREC_PROOFS", "") + "-chains")
 
 

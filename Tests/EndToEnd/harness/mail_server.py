@@ -39,7 +39,7 @@ class MailServer:
 
     def write_settings(self, **own):
         """Writes the manual's msmtprc with this server's values, and adds no line."""
-        page = pathlib.Path(ROOT, "Sources/drec/Manual/Configure.md").read_text()
+        page = pathlib.Path(ROOT, "Sources/Manual/Configure.md").read_text()
         settings = textwrap.dedent(re.search(r"    account default\n.*?\n\n", page, re.S)[0])
         for name, value in own.items():
             settings, count = re.subn(rf"(?m)^{name} .*", f"{name} {value}", settings)

@@ -8,7 +8,7 @@ from harness import processes
 from harness.settings import DREC, ROOT
 from harness.single_node import Network
 
-MANUAL = pathlib.Path(ROOT, "Sources", "drec", "Manual")
+MANUAL = pathlib.Path(ROOT, "Sources", "Manual")
 
 
 @dataclass(frozen=True)

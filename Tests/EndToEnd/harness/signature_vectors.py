@@ -5,7 +5,7 @@ import re
 
 from harness.settings import ROOT
 
-SOURCES = pathlib.Path(ROOT, "Sources", "Primitives")
+SOURCES = pathlib.Path(ROOT, "Sources", "Core", "Primitives")
 ENTRY = re.compile(
     r'Vector\(\s*name: "(.*?)",\s*publicKey: (.*?),\s*message: (.*?),\s*signature: (.*?),'
     r"\s*isValid: (\w+)\)", re.S)

@@ -20,7 +20,7 @@ from harness.settings import DREC, ROOT
 
 pytestmark = pytest.mark.heavy
 
-MANUAL = os.path.join(ROOT, "Sources", "drec", "Manual")
+MANUAL = os.path.join(ROOT, "Sources", "Manual")
 
 
 def commands(section, label, page="Back-up-and-restore"):

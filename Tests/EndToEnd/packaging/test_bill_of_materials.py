@@ -102,7 +102,7 @@ class TestBill:
         modules = set(re.findall(r" \$s[1-9]\d*(\w+)MXM$", bill.symbols, re.M))
         assert {"Ledger", "NIOCore", "GRDB"} <= modules
         listed = {module for one in bill.linked("static").values() for module in properties(one, "module")}
-        others = modules - listed - set(os.listdir(f"{ROOT}/Sources"))
+        others = modules - listed - {target.name for target in pathlib.Path(ROOT).glob("Sources/*/*/")}
         assert not [name for name in others if not RUNTIME_MODULES.fullmatch(name)]
 
     def test_a_c_library_is_listed_as_static_exactly_if_its_symbols_are_in_the_program(self, bill):

@@ -17,8 +17,8 @@ from harness.processes import PATIENCE
 from harness.settings import DREC, ROOT
 
 #: Everything in the repository that packing reads, apart from the names of the targets.
-INPUTS = ["Package.swift", "README.md", "Genesis/*", "Network/**/*", "Sources/drec/Manual/**/*",
-          "Sources/*/module.modulemap", "Sources/Primitives/Countries/*"]
+INPUTS = ["Package.swift", "README.md", "Genesis/*", "Network/**/*", "Sources/Manual/**/*",
+          "Sources/System/*/module.modulemap", "Sources/Core/Primitives/Countries/*"]
 #: The tests' own package is not compressed, and its debug build finds Swift's libraries in the toolchain.
 TRIAL_TAGS = ["uses-no-compression-for-control-tarball", "uses-no-compression-for-data-tarball",
               "custom-library-search-path"]
@@ -59,7 +59,7 @@ class TestContents:
         debug_folder = unpack(symbols_of(package)) / "usr/lib/debug"
         found = output("gdb", "--batch", "--nx", "-iex", "set debuginfod enabled off",
                        "-iex", f"set debug-file-directory {debug_folder}", "-ex", f"info line *0x{address}", program)
-        assert re.search(r'Line [1-9]\d* of ".*Sources/Merkle/.*\.swift"', found), found
+        assert re.search(r'Line [1-9]\d* of ".*Sources/Core/Merkle/.*\.swift"', found), found
 
     def test_lintian_has_no_complaint_without_a_reason(self, package):
         require_tools("lintian")
@@ -71,8 +71,8 @@ class TestContents:
 def copy_inputs(clone):
     """Copies them in reverse order, with other modes and times."""
     root = pathlib.Path(ROOT)
-    for target in os.listdir(root / "Sources"):
-        (clone / "Sources" / target).mkdir(parents=True)
+    for target in root.glob("Sources/*/*/"):
+        (clone / target.relative_to(root)).mkdir(parents=True)
     for path in sorted((path for pattern in INPUTS for path in root.glob(pattern) if path.is_file()), reverse=True):
         copy = clone / path.relative_to(root)
         copy.parent.mkdir(parents=True, exist_ok=True)

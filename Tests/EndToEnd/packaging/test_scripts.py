@@ -77,9 +77,9 @@ def test_the_demo_runs_to_its_end_and_leaves_nothing(folder):
 def test_the_tutorial_works_and_its_pictures_can_be_retaken(folder):
     taken = folder / "pictures"
     taken.mkdir()
-    processes.run([sys.executable, "-B", os.path.join(ROOT, "Network", "pictures.py"), "--into", taken],
+    processes.run([sys.executable, "-B", os.path.join(ROOT, "Network", "Demo", "pictures.py"), "--into", taken],
                   env=demo_environment(folder), timeout=4 * PATIENCE, check=True)
-    kept = pathlib.Path(ROOT, "Sources", "drec", "Manual", "Pictures").glob("*.png")
+    kept = pathlib.Path(ROOT, "Sources", "Manual", "Pictures").glob("*.png")
     assert sorted(os.listdir(taken)) == sorted(path.name for path in kept)
 
 

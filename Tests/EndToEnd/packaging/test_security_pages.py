@@ -34,7 +34,7 @@ def test_every_cited_python_test_exists():
 
 def test_every_cited_swift_test_exists():
     for suite, title in cited(r"(\w+Tests): ([^`]+)"):
-        source = contents(f"Tests/*Tests/**/{suite}*.swift")
+        source = contents(f"Tests/**/*Tests/**/{suite}*.swift")
         assert re.search(rf'(@Test\(\s*"|func `){re.escape(title)}["`]', source), f"{suite}: {title}"
 
 

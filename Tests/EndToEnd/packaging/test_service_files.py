@@ -22,7 +22,7 @@ class ServiceFileTests(unittest.TestCase):
     def test_image_and_builds_have_the_same_libraries_and_the_roots_of_trust(self):
         image = re.search(r"--no-install-recommends \\\n(.*?)&&", read("Docker", "Dockerfile"), re.S)
         packages = set(image[1].replace("\\", " ").split())
-        needed = set(re.findall(r":(lib[\w-]+-dev)", read("Network", "ensure-packages.sh")))
+        needed = set(re.findall(r":(lib[\w-]+-dev)", read("Network", "Build", "ensure-packages.sh")))
         self.assertGreater(len(needed), 4)
         self.assertLessEqual(needed, packages)
         # Without them no webhook reaches an address with https.

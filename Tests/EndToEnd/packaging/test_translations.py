@@ -8,7 +8,7 @@ import pytest
 
 pytestmark = pytest.mark.smoke
 
-TOOL = pathlib.Path(__file__).resolve().parents[3] / "Sources/Localization/translations.py"
+TOOL = pathlib.Path(__file__).resolve().parents[3] / "Sources/Common/Localization/translations.py"
 CODE = '''
 let rows = Phrase("{count} row", plural: "{count} rows", count: 2)
 let page = tr(
@@ -35,8 +35,8 @@ def run(*arguments):
 
 
 def sources(folder, code, french):
-    (folder / "CTranslations").mkdir()
-    (folder / "CTranslations/fr.po").write_text(HEADER + french, encoding="utf-8")
+    (folder / "System/CTranslations").mkdir(parents=True)
+    (folder / "System/CTranslations/fr.po").write_text(HEADER + french, encoding="utf-8")
     (folder / "View.swift").write_text(code, encoding="utf-8")
     return f"--sources={folder}"
 
@@ -62,11 +62,11 @@ def test_a_fault_is_found(tmp_path, code, french, finding):
 
 @pytest.mark.parametrize("name, code, missing", [
     ("page.js", 'tr("One "\n  + "line"); tr("{count} row", { plural: "{count} rows", count })', "One line"),
-    ("Catalogue/Record.swift", 'Field("owner", "Owner", .account)', "Owner"),
-    ("Catalogue/List.swift", 'Filter(\n    .lotOwner, "owner", "Holder", .account)', "Holder"),
+    ("Common/LedgerSchema/Record.swift", 'Field("owner", "Owner", .account)', "Owner"),
+    ("Common/LedgerSchema/List.swift", 'Filter(\n    .lotOwner, "owner", "Holder", .account)', "Holder"),
 ], ids=["script", "field", "filter"])
 def test_scripts_and_declared_labels_need_translations(tmp_path, name, code, missing):
-    (tmp_path / "Catalogue").mkdir()
+    (tmp_path / "Common/LedgerSchema").mkdir(parents=True)
     (tmp_path / name).write_text(code, encoding="utf-8")
     assert run("check", sources(tmp_path, CODE, FRENCH)) == (1, f"fr.po: missing: {missing}\n")
 

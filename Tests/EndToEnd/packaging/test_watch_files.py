@@ -30,7 +30,7 @@ def queries():
 
 class WatchFileTests(unittest.TestCase):
     def test_each_metric_is_one_that_a_node_serves(self):
-        catalogue = read("Sources", "Node", "Monitoring", "MetricCatalogue.swift")
+        catalogue = read("Sources", "Node", "NodeRuntime", "Monitoring", "MetricCatalogue.swift")
         known = set(re.findall(r'^\s+"(drec_\w+)":', catalogue, re.M))
         self.assertGreater(len(known), 30)
         for text in (read("Network", "Watch", "alerts.yml"), *queries()):

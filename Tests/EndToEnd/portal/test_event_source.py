@@ -18,7 +18,7 @@ from harness.processes import PATIENCE
 from harness.running_network import RunningNetwork
 from harness.settings import CHROMIUM, ROOT
 
-PAGE = os.path.join(ROOT, "Sources", "drec", "Manual", "Reference", "Event-formats.md")
+PAGE = os.path.join(ROOT, "Sources", "Manual", "Reference", "Event-formats.md")
 
 
 class Proxy:

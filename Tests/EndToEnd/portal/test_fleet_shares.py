@@ -13,7 +13,7 @@ DEVICES = 10
 
 def scaled_share(name):
     """The manual's table is generated from the program."""
-    manual = pathlib.Path(ROOT, "Sources/drec/Manual/Reference/Limits.md").read_text()
+    manual = pathlib.Path(ROOT, "Sources/Manual/Reference/Limits.md").read_text()
     return int(re.search(rf"^\| `{name}` \|[^|]+\| (\d+) ", manual, re.MULTILINE)[1]) * DEVICES // 100_000
 
 

@@ -113,6 +113,6 @@ class LongRequests(PortalWalk):
 
 @pytest.mark.heavy
 def test_the_benchmark_walks_every_route():
-    script = os.path.join(ROOT, "Network", "bench_fleet_pages.py")
+    script = os.path.join(ROOT, "Network", "Benchmarks", "bench_fleet_pages.py")
     processes.run([sys.executable, script, "--drec", DREC, "--devices", "100", "--limit", "inf"],
                   timeout=3 * PATIENCE, check=True)

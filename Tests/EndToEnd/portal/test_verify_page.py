@@ -573,7 +573,7 @@ class VerificationPageTests(RunningNetwork):
     def test_signatures_are_judged_as_everywhere(self):
         vectors = list(signature_vectors.vectors())
         self.assertGreater(len(vectors), 90)
-        with open(os.path.join(ROOT, "Sources", "Pages", "BrowserVerifier", "bytes.js"),
+        with open(os.path.join(ROOT, "Sources", "Web", "Explorer", "BrowserVerifier", "bytes.js"),
                   encoding="utf-8") as file:
             module = file.read()
         blank = f"{self.home}/blank"

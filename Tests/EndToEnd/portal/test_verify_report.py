@@ -24,7 +24,7 @@ from harness.running_network import REFUSED
 from harness.settings import CHROMIUM, RELEASED, ROOT, SEED
 
 PICTURES = os.environ.get("DREC_SCREENSHOTS", "")
-SCRIPTS = pathlib.Path(ROOT, "Sources", "Pages", "BrowserVerifier")
+SCRIPTS = pathlib.Path(ROOT, "Sources", "Web", "Explorer", "BrowserVerifier")
 MARKUP = "<img src=x> & {{claim}} $& Ltd"
 STEPS = ["archive", "claim", "proofs", "figures"]
 CONSUMPTION = (hours("Nairobi,KEN", "2026-06-01T00:00Z", [0] * 6 + [2000] * 6 + [0] * 12)

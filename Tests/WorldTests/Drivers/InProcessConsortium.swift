@@ -1,12 +1,12 @@
-import API
 import Client
 import Foundation
 import Ledger
 import Logging
-import Node
+import NodeAPI
+import NodeRuntime
+import OffChainStore
 import Peering
 import Primitives
-import Registry
 import ServiceLifecycle
 import Store
 

@@ -1,9 +1,9 @@
 import ArgumentParser
 import Client
-import Custody
 import Foundation
+import PortalAutomation
+import PortalCore
 import Primitives
-import Routines
 import Synchronization
 
 @testable import Commands

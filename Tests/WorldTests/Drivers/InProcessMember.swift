@@ -1,17 +1,17 @@
-import API
 import Client
-import Custody
-import Endpoints
+import Explorer
 import Hummingbird
 import Ledger
 import Logging
 import NIOCore
-import Node
-import Pages
-import Portal
+import NodeAPI
+import NodeRuntime
+import OffChainStore
+import PortalAPI
+import PortalAutomation
+import PortalCore
+import PortalSite
 import Primitives
-import Registry
-import Routines
 import ServiceLifecycle
 import Store
 

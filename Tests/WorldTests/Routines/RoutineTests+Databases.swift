@@ -1,12 +1,12 @@
 import Client
-import Custody
 import Foundation
 import Intake
 import Ledger
+import PortalCore
 import Primitives
 import Testing
 
-@testable import Recording
+@testable import PortalImports
 
 extension TestMember {
     fileprivate var databases: PartnerSourceFile { PartnerSourceFile(folder: context.folder) }

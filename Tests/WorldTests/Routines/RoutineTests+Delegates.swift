@@ -1,10 +1,10 @@
 import Client
-import Custody
 import Foundation
 import Intake
+import PortalAutomation
+import PortalCore
+import PortalImports
 import Primitives
-import Recording
-import Routines
 import Testing
 
 /// A client's private data in the portal, all marked `PRIVATE`, and its delegate's ways to it.

@@ -1,11 +1,11 @@
-import Custody
 import Foundation
 import GRDB
 import Intake
 import Ledger
+import PortalAutomation
+import PortalCore
+import PortalImports
 import Primitives
-import Recording
-import Routines
 import Testing
 
 @testable import Client

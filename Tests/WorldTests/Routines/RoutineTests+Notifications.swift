@@ -1,13 +1,13 @@
-import Catalogue
 import Client
 import Foundation
 import GRDB
 import Ledger
+import LedgerSchema
 import Primitives
 import Testing
 
-@testable import Custody
-@testable import Routines
+@testable import PortalAutomation
+@testable import PortalCore
 
 private struct StalledLedger: HostLedger {
     func entries(from index: UInt64) -> [TransactionRecord] { [] }

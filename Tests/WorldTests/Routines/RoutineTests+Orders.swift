@@ -1,12 +1,12 @@
-import Custody
 import Foundation
 import Intake
+import PortalCore
 import Primitives
 import Synchronization
 import Testing
 
 @testable import Client
-@testable import Routines
+@testable import PortalAutomation
 
 private let redemption = [
     "deed": "use", "share": "50", "beneficiary": "The Otieno family", "location": "KEN",

@@ -1,12 +1,12 @@
 import Client
-import Custody
 import Foundation
 import Intake
+import PortalAutomation
+import PortalCore
 import Primitives
-import Routines
 import Testing
 
-@testable import Recording
+@testable import PortalImports
 
 /// A preview, task or button uses the same rules as its action.
 extension RoutineTests {

@@ -1,6 +1,6 @@
 import Foundation
+import PortalAutomation
 import Primitives
-import Routines
 import Testing
 
 extension TestMember {

@@ -4,7 +4,7 @@ import GRDB
 import Primitives
 import Testing
 
-@testable import Custody
+@testable import PortalCore
 
 /// A sale from the owner to the buyer, at EUR 100 a MWh.
 private struct TestSale {

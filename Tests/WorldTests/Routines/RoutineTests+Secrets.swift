@@ -1,8 +1,8 @@
-import Custody
 import Foundation
 import Intake
+import PortalCore
+import PortalImports
 import Primitives
-import Recording
 import Testing
 
 /// A source that can be fed from outside by the user who last set its secret.

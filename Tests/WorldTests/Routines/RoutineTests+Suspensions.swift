@@ -1,6 +1,6 @@
-import Custody
 import Foundation
 import Intake
+import PortalCore
 import Primitives
 import Testing
 

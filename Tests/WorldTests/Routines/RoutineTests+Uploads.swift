@@ -1,11 +1,11 @@
 import Client
-import Custody
 import Foundation
 import GRDB
 import Intake
+import PortalAutomation
+import PortalCore
+import PortalImports
 import Primitives
-import Recording
-import Routines
 import Testing
 
 extension TestMember {

@@ -1,1 +1,1 @@
-../../../../Sources/API/Lists/Cursor.swift
+../../../../Sources/Web/NodeAPI/Lists/Cursor.swift

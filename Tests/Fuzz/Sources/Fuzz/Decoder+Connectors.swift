@@ -5,7 +5,7 @@ extension Decoder {
     private static let builtIn: [VendorJSON] = {
         let path: String =
             URL(fileURLWithPath: #filePath).deletingLastPathComponent().path
-            + "/../../../../Sources/Connectors/connectors.json"
+            + "/../../../../Sources/Energy/Connectors/connectors.json"
         guard let data: Data = FileManager.default.contents(atPath: path),
             let list: VendorJSON = try? VendorJSON(Array(data))
         else { preconditionFailure("\(path) cannot be read") }

@@ -1,5 +1,4 @@
-import Gzip
-import Inboxes
+import FileFormats
 import Intake
 import Primitives
 

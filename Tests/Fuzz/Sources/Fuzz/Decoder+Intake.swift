@@ -182,7 +182,7 @@ extension Decoder {
     /// The files of other programs that the tests read.
     private static var exports: [[UInt8]] {
         let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../../IntakeTests/Exports").standardizedFileURL
+            .appending(path: "../../../Unit/IntakeTests/Exports").standardizedFileURL
         let names = try? FileManager.default.contentsOfDirectory(atPath: folder.path)
         return (names ?? []).sorted().compactMap { name in
             (try? Data(contentsOf: folder.appending(path: name))).map { [UInt8]($0) }

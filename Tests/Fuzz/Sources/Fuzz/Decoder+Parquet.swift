@@ -1,4 +1,4 @@
-import Parquet
+import FileFormats
 
 extension Decoder {
     private static func parquetFile(matching old: ParquetReader?) throws -> [UInt8] {

@@ -1,1 +1,1 @@
-../../../../Sources/API/Answers/ProtoReadColumns+JSON.swift
+../../../../Sources/Web/NodeAPI/Answers/ProtoReadColumns+JSON.swift

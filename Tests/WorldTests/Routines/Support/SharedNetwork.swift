@@ -3,7 +3,7 @@ import Intake
 import Primitives
 import Testing
 
-@testable import Custody
+@testable import PortalCore
 
 /// Creates a network with its accounts once for a suite. Each test runs on a copy.
 struct SharedNetwork: SuiteTrait, TestScoping {

@@ -1,8 +1,8 @@
-import Custody
 import Foundation
 import Intake
+import PortalCore
+import PortalImports
 import Primitives
-import Recording
 import Testing
 
 /// Vendors and inboxes.

@@ -3,12 +3,12 @@ import Foundation
 import GRDB
 import Intake
 import Ledger
+import PortalAutomation
 import Primitives
-import Routines
 import Testing
 import Wire
 
-@testable import Custody
+@testable import PortalCore
 
 /// A member with the accounts of ``TestAccount``, whose routines run when a test asks for it.
 final class TestMember {

@@ -1,11 +1,11 @@
 import Client
 import Foundation
 import NIOHTTP1
+import PortalAutomation
 import Primitives
-import Routines
 import Testing
 
-@testable import Custody
+@testable import PortalCore
 
 /// A user's browser, which stays logged in while the clock jumps.
 final class TestUser {

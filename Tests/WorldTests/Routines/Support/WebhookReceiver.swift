@@ -1,4 +1,4 @@
-import Routines
+import PortalAutomation
 import Synchronization
 
 /// Stands in for the servers of all webhooks, without a connection.

@@ -1,0 +1,53 @@
+import FairShares
+import Ledger
+import LedgerSchema
+import Primitives
+import Store
+import Wire
+
+/// Charges transactions to their senders' shares, whichever way they reach the node.
+///
+/// The rules limit neither how many transactions an account sends, nor how many documents it
+/// commits to without uploading them.
+struct Admission: Sendable {
+    /// Stands for the senders that the state does not know yet, such as a takeover key.
+    static let unknownSender: AccountID = AccountID(0)
+
+    let shares: ShareBook
+    let store: ChainStore
+    /// Milliseconds since 1970.
+    let time: @Sendable () -> UInt64
+
+    /// A small transaction takes more room in tables and queues than its bytes.
+    static func weight(of transaction: Transaction) -> Int {
+        max(Inbox.size(of: transaction), 4_000)
+    }
+
+    /// - Parameters:
+    ///   - sender: the account of a key whose signature has been checked.
+    ///   - isForwarded: true if it comes from a peer. Such documents count apart, so that they
+    ///     leave the account its uploads at this node.
+    /// - Throws: ``FairShares/ShareExceeded``.
+    func charge(_ transaction: Transaction, to sender: AccountID, isForwarded: Bool = false)
+        async throws
+    {
+        let now: Timestamp = Timestamp(time() / 1_000)
+        if case .commitDocument(let action) = transaction.body.action, !action.commitment.isEmpty {
+            let author: AccountID = AccountID(transaction.body.account)
+            if action.thread > 0 {
+                let count: Int = try await store.read {
+                    try $0.documents([
+                        .documentThread: .number(action.thread - 1),
+                        .documentAuthor: .number(author.rawValue),
+                    ]).count
+                }
+                try shares.check(stored: count + 1, of: .threadDocuments)
+            }
+            // Anybody can name any author, so the share is the sender's for that author.
+            let client: AccountID = isForwarded ? Self.unknownSender : author
+            try shares.spend(of: .documents, for: .account(sender), client: client, at: now)
+        }
+        try shares.spend(
+            Self.weight(of: transaction), of: .transactions, for: .account(sender), at: now)
+    }
+}

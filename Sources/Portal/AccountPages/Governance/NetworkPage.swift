@@ -1,0 +1,160 @@
+import Client
+import FormData
+import HTTPTypes
+import LedgerSchema
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+import SwiftProtobuf
+import Wire
+import Workflows
+
+/// Handles members' votes, and the initiative's decisions about accounts and yields.
+struct NetworkPage: VisitorPage {
+    let visit: Visit
+
+    func page(
+        _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        guard visitor.isInitiative || visitor.isMember else {
+            return .problem(
+                Phrase("Network"),
+                tr("This page is for the administrators of the initiative and of members."),
+                .forbidden)
+        }
+        let hasSharedControl: Bool = try await client.parametersInForce().sharedControl > 0
+        let governs: Bool = visitor.isInitiative || hasSharedControl
+        if governs, let power = Power(rawValue: values["power"]) {
+            return try await PowerPage(visit: visit, power: power).form(values)
+        }
+        let failed = problems["password"].map {
+            (change: UInt64(values["change"]) ?? 0, problem: $0)
+        }
+        var members: HTML = MembersView(
+            model: try await .load(for: visitor.own, client), failed: failed
+        ).html
+        if hasSharedControl { members = try await proposals(failed: failed) + members }
+        guard governs else {
+            return .page(NetworkView.page(notice + members, hasProblems: !problems.isEmpty))
+        }
+        var problems = problems
+        let country = values.filled("in") == nil ? nil : values.country("in", &problems)
+        let model = try await NetworkModel.load(values, country: country?.code, client)
+        return .page(
+            NetworkView(
+                model: model, values: values, problems: problems, notice: notice, members: members,
+                hasSharedControl: hasSharedControl,
+                unusedPowers: try await PowerPage.unusedPowers(pages.node)
+            ).page)
+    }
+
+    func change(_ values: FormValues) async throws -> PortalAnswer {
+        if values["do"] == "vote", visitor.isMember { return try await vote(values) }
+        guard try await governs() else { return try await page() }
+        if let power = Power(rawValue: values["power"]) {
+            return try await PowerPage(visit: visit, power: power).change(values)
+        }
+        if values["do"] == "withdraw" { return try await withdraw(values) }
+        let isAboutAccount = ["approve", "suspend"].contains(values["do"])
+        do {
+            if isAboutAccount { return try await setStatus(values) }
+            return try await values["do"] == "cancel" ? cancel(values) : setYield(values)
+        } catch ClientFailure.refused(let reason) {
+            return try await page(
+                values, problems: [isAboutAccount ? "account" : "effective": reason.localized])
+        }
+    }
+
+    /// Asks for the password: a browser that was left open must not hand out a seat.
+    private func vote(_ values: FormValues) async throws -> PortalAnswer {
+        guard let change = UInt64(values["change"]) else { return .redirect(.network) }
+        if let problem = try await passwordProblem(values) {
+            return try await page(values, problems: ["password": problem.localized])
+        }
+        let receipt: FinalReceipt = try await signed(AuthorityApproval(of: change, client).action)
+        let state: Phrase? = receipt.events.first(V1.ProposalChanged.self)?
+            .phrase(at: client.clock.now)
+        return try await page(
+            notice: .done(state.map { HTML($0) } ?? tr("Your approval is recorded.")))
+    }
+
+    private func withdraw(_ values: FormValues) async throws -> PortalAnswer {
+        guard let change = UInt64(values["change"]) else { return .redirect(.network) }
+        let receipt: FinalReceipt = try await signed(
+            .withdrawAuthorityChange(.with { $0.change = change }))
+        return try await page(notice: .done(result(receipt, or: tr("The proposal is withdrawn."))))
+    }
+
+    private func governs() async throws -> Bool {
+        guard !visitor.isInitiative else { return true }
+        guard visitor.isMember else { return false }
+        return try await client.parametersInForce().sharedControl > 0
+    }
+
+    private func proposals(failed: (change: UInt64, problem: String)?) async throws -> HTML {
+        let open: [V1.Proposal] = try await client.all(.openProposals)
+        let subjects: [AccountID] = open.flatMap(\.values).filter { $0.name == "account" }
+            .compactMap { AccountID(argument: $0.new) }
+        return ProposalsView(
+            proposals: open, names: try await client.names(of: open.map(\.proposer) + subjects),
+            viewer: visitor.own, hasSeat: visitor.isMember, now: client.clock.now, failed: failed
+        ).html
+    }
+
+    private func setStatus(_ values: FormValues) async throws -> PortalAnswer {
+        var problems: [String: String] = [:]
+        guard let id = try await values.account("account", client, &problems) else {
+            return try await page(values, problems: problems)
+        }
+        let account = try await client.get(.account(id))
+        let name = HTML(user: account.name)
+        if values["do"] == "approve" {
+            let receipt: FinalReceipt = try await signed(Administration.approve(id).action)
+            return try await page(
+                notice: .done(result(receipt, or: tr("{name} can act now.", ["name": name]))))
+        }
+        guard ConfirmationPage.isConfirmed(values) else {
+            return NetworkView.confirmSuspension(
+                of: account, values,
+                hasSharedControl: try await client.parametersInForce().sharedControl > 0)
+        }
+        let hasRules8: Bool = try await client.hasRules8()
+        let reason: ProtoSuspensionReason? = hasRules8 ? .init(typed: values["reason"]) : nil
+        let receipt: FinalReceipt = try await signed(
+            Administration.suspend(id, reason ?? .unspecified).action)
+        if hasRules8, let note = values.filled("note") {
+            try await business.explainSuspension(of: "\(id)", note, to: id)
+        }
+        let done: HTML = tr("The account of {name} is suspended.", ["name": name])
+        return try await page(notice: .done(result(receipt, or: done)))
+    }
+
+    private func setYield(_ values: FormValues) async throws -> PortalAnswer {
+        var problems: [String: String] = [:]
+        guard let request = YieldForm.request(values, &problems) else {
+            return try await page(values, problems: problems)
+        }
+        let preview: YieldRequest.Preview = try await request.preview(client)
+        guard ConfirmationPage.isConfirmed(values) else {
+            return NetworkView.confirm(request, replacing: preview.current, values)
+        }
+        let receipt: FinalReceipt = try await signed(preview.action)
+        return try await yields(of: request.country, result(receipt, or: tr("The yield is set.")))
+    }
+
+    private func cancel(_ values: FormValues) async throws -> PortalAnswer {
+        guard let country = CountryCode(values["country"]),
+            let effective = Moment(argument: values["effective"])
+        else { return .redirect(.network) }
+        let receipt: FinalReceipt = try await signed(
+            Administration.cancelYield(country, effective: effective.timestamp).action)
+        return try await yields(of: country, result(receipt, or: tr("The change is cancelled.")))
+    }
+
+    /// The changed country may not be on the first page of all yields.
+    private func yields(of country: CountryCode, _ result: HTML) async throws -> PortalAnswer {
+        try await page(FormValues(encoded: "in=\(country)"), notice: .done(result))
+    }
+}

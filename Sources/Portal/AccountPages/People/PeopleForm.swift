@@ -1,0 +1,70 @@
+import FormData
+import Ledger
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+
+/// A request from one of the forms under People.
+enum PeopleForm: Equatable {
+    case invite(name: String, KeyRoles)
+    /// Nil days for a token that does not expire.
+    case createToken(name: String, KeyRoles, days: UInt64?)
+    /// No roles end the delegation.
+    case delegate(KeyRoles)
+    /// - Parameter keepsCreated: whether the holder's tokens, invitations and orders stay.
+    case endAccess(PublicKey, keepsCreated: Bool)
+    case requireCodes(Bool)
+    case invalid(field: String, Phrase)
+
+    private static let nameLimit = 100
+
+    init(_ values: FormValues) {
+        if let key = PublicKey(hex: values["remove"]) {
+            self = .endAccess(key, keepsCreated: values["made"] == "keep")
+        } else if let choice = values.filled("codes") {
+            self = .requireCodes(choice == "required")
+        } else if values["do"] == "program" {
+            let name = values["program"].limited(to: PeopleForm.nameLimit)
+            let roles = RoleChoice.forTokens.roles(chosen: values["lent"]) ?? .metering
+            let days: UInt64? = values["days"] == "0" ? nil : values["days"] == "365" ? 365 : 90
+            self =
+                name.isEmpty
+                ? .invalid(field: "program", Phrase("Enter a name."))
+                : .createToken(name: name, roles, days: days)
+        } else if values.filled("delegate") != nil {
+            self = .delegate(RoleChoice.forDelegates.roles(chosen: values["lent"]) ?? [])
+        } else if !(1...PeopleForm.nameLimit).contains(values["name"].unicodeScalars.count) {
+            self = .invalid(
+                field: "name",
+                Phrase("Enter a name of up to {limit} characters.", ["limit": PeopleForm.nameLimit])
+            )
+        } else if let roles = RoleChoice.forPeople.roles(chosen: values["role"]) {
+            self = .invite(name: values["name"], roles)
+        } else {
+            self = .invalid(field: "role", Phrase("Choose one of the options."))
+        }
+    }
+
+    static var invitationFields: [HTML.FormField] {
+        [.init("name", tr("Name")), RoleChoice.forPeople.field("role")]
+    }
+
+    static var delegateFields: [HTML.FormField] {
+        [.account("delegate"), RoleChoice.forDelegates.field("lent")]
+    }
+
+    static var tokenFields: [HTML.FormField] {
+        let lifetimes = [
+            ("365", Phrase("In a year")), ("90", Phrase("In 90 days")), ("0", Phrase("Never")),
+        ]
+        return [
+            .init(
+                "program", tr("Name"),
+                hint: tr("The system that will use it, such as your monitoring.")),
+            RoleChoice.forTokens.field("lent"),
+            .init("days", tr("Expires"), .choice(lifetimes.map { ($0, $1.localized) })),
+        ]
+    }
+}

@@ -1,0 +1,84 @@
+import Client
+import FormData
+import HTTPTypes
+import Ledger
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// Handles the requests under People.
+struct PeoplePage: VisitorPage {
+    let visit: Visit
+
+    func page(
+        _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        let model = try await PeopleModel.load(
+            visitor, store, client, at: context.clock.now)
+        return .page(
+            PeopleView(model: model, values: values, problems: problems, notice: notice).page)
+    }
+
+    func change(_ values: FormValues) async throws -> PortalAnswer {
+        guard visitor.roles.contains(.admin) else {
+            return .problem(
+                Phrase("Only administrators can do that"),
+                tr("Ask an administrator of your account."), .forbidden)
+        }
+        switch PeopleForm(values) {
+        case .invalid(let field, let problem):
+            return try await page(values, problems: [field: problem.localized])
+        case .delegate(let roles): return try await delegate(roles, values)
+        case .endAccess(let key, let keepsCreated):
+            let ending = AccessEnding(key: key, store: store, signer: signer)
+            guard ConfirmationPage.isConfirmed(values) else {
+                return .page(AccessEndingView(model: try await ending.preview()).page)
+            }
+            return try await page(
+                notice: AccessEndingView.notice(
+                    alsoEnded: try await ending.run(keepsCreated: keepsCreated)))
+        case .requireCodes(let isRequired):
+            if visitor.hasSecond, !visitor.isClient {
+                try await store.requireCodes(isRequired, of: visitor.own)
+            }
+            return .redirect(.people)
+        case .createToken(let name, let roles, let days):
+            let notice = try await once(values) {
+                let granted = try await pages.authenticator.makeToken(
+                    name, roles, seconds: days.map { $0 * Timestamp.secondsPerDay }, by: ownSigner)
+                return TokenView(
+                    token: granted.secret, account: visitor.own, address: pages.settings.address,
+                    pending: granted.transaction
+                ).notice
+            }
+            return try await page(notice: notice)
+        case .invite(let name, let roles):
+            let notice = try await once(values) {
+                let granted = try await pages.authenticator.invite(
+                    name, roles, by: signer, channel: .web)
+                return InvitationView(
+                    name: name, code: granted.secret, address: pages.settings.address,
+                    pending: granted.transaction
+                ).notice
+            }
+            return try await page(notice: notice)
+        }
+    }
+
+    private func delegate(_ roles: KeyRoles, _ values: FormValues) async throws -> PortalAnswer {
+        var problems: [String: String] = [:]
+        guard let id = try await values.account("delegate", client, &problems) else {
+            return try await page(values, problems: problems)
+        }
+        do {
+            try await signed(Administration.delegate(id, roles).action)
+        } catch ClientFailure.refused(let reason) {
+            return try await page(values, problems: ["delegate": reason.localized])
+        }
+        return try await page(notice: .done(tr("The change is saved.")))
+    }
+}

@@ -1,0 +1,116 @@
+import Client
+import FormData
+import Ledger
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+
+/// Shows who can act for an account, with an administrator's forms to change that.
+struct PeopleView {
+    let model: PeopleModel
+    var values = FormValues()
+    var problems: [String: String] = [:]
+    var notice = HTML.empty
+
+    var page: PortalPage {
+        let lists = members + delegates
+        return PortalPage(
+            Phrase("People"), menu: .people,
+            subtitle: tr("Who can act for {name}.", ["name": HTML(user: model.accountName)]),
+            actions: model.isAdministrator && model.isOwnAccount
+                ? .linkButton(.keys, tr("Keys and recovery")) : .empty,
+            hasProblems: !problems.isEmpty,
+            body: notice
+                + (model.isAdministrator
+                    ? .split(lists, aside: invitationForm) + otherForms : lists))
+    }
+
+    private var members: HTML {
+        let rows = model.members.map { member -> [HTML] in
+            [
+                .cell(
+                    member.holder.map { HTML($0.title) } ?? tr("A key file"),
+                    detail: .code(member.key.abbreviation)),
+                HTML(member.permissions), expiry(member.holder),
+                member.key == model.ownKey
+                    ? .status(tr("You"), .neutral) : endButton(["remove": member.key.hex]),
+            ]
+        }
+        let capacity = tr(
+            """
+            The account uses {count} of its {limit} keys. Each person or token has one key, or two \
+            if they upload files and also have other rights.
+            """,
+            ["count": model.keyCount, "limit": LedgerLimits.keysPerAccount])
+        let title = tr("People and tokens")
+        let columns = [tr("Name"), tr("Roles"), tr("Expires"), tr("Access")].map(
+            HTML.Column.text)
+        return .card(title, .table(title, columns, rows, showsCaption: false) + .note(capacity))
+    }
+
+    private func expiry(_ holder: KeyHolder?) -> HTML {
+        guard let holder, let expiry = holder.expiry else { return tr("Never") }
+        return holder.isExpired(at: model.now)
+            ? .cell(.status(tr("Expired"), .bad), detail: .date(expiry)) : .date(expiry)
+    }
+
+    private var delegates: HTML {
+        guard !model.delegations.isEmpty else { return .empty }
+        let rows = model.delegations.map { delegation -> [HTML] in
+            let id = delegation.delegate
+            return [
+                .cell(.account(id, model.names), detail: HTML(id.description)),
+                HTML(delegation.roles.phrase), endButton(["delegate": id.description]),
+            ]
+        }
+        let title = tr("Other accounts with access")
+        let columns = [tr("Account"), tr("Roles"), tr("Access")].map(HTML.Column.text)
+        return .card(title, .table(title, columns, rows, showsCaption: false))
+    }
+
+    private func endButton(_ fields: KeyValuePairs<String, String>) -> HTML {
+        model.isAdministrator
+            ? .button(tr("End access"), .people, fields, isGrave: true) : .empty
+    }
+
+    private var invitationForm: HTML {
+        .card(
+            tr("Invite a colleague"), note: tr("You get a link to pass on."),
+            .form(
+                .people, tr("Create invitation"),
+                HTML.formNumber + values.html(PeopleForm.invitationFields, problems)))
+    }
+
+    private var otherForms: HTML {
+        let delegate = HTML.folded(
+            tr("Give another account access"), isOpen: problems["delegate"] != nil,
+            .note(tr("An aggregator, for example, can then manage your devices and readings."))
+                + .form(
+                    .people, tr("Give access"), isPrimary: false,
+                    values.html(PeopleForm.delegateFields, problems)))
+        guard model.isOwnAccount else { return delegate }
+        let fields: HTML =
+            HTML.formNumber + .hidden("do", "program")
+            + values.html(PeopleForm.tokenFields, problems, of: "program")
+        let token = HTML.folded(
+            tr("Create an API token"), isOpen: problems["program"] != nil,
+            .note(tr("With a token, your own system can send readings or transfer certificates."))
+                + .form(.people, tr("Create token"), isPrimary: false, fields))
+        return delegate + token + .folded(tr("Require two-factor login"), codeRule)
+    }
+
+    private var codeRule: HTML {
+        switch model.codeRule {
+        case .required:
+            .paragraph(tr("Everybody in this account must log in with a code from an app."))
+                + .button(tr("Stop requiring codes"), .people, ["codes": "optional"])
+        case .optional:
+            .paragraph(tr("People without an app must then set one up before they can continue."))
+                + .button(tr("Require codes"), .people, ["codes": "required"])
+        case .unavailable:
+            .paragraph(tr("Set it up for <a>your own login</a> first.", link: .settings))
+        }
+    }
+}

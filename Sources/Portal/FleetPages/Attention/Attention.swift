@@ -1,0 +1,142 @@
+import Ledger
+import LedgerSchema
+package import Localization
+package import Markup
+package import PortalCore
+import PortalImports
+import PortalKit
+import Primitives
+import Wire
+
+/// An entry of "Needs attention": a problem, its consequence and one action.
+package struct Attention: Sendable {
+    let icon: Icon
+    package let tone: Tone
+    let title: Phrase
+    let detail: Phrase
+    let action: (label: Phrase, path: PortalURL)
+
+    package init(
+        _ icon: Icon, _ tone: Tone, _ title: Phrase, _ detail: Phrase, _ label: Phrase,
+        to path: PortalURL
+    ) {
+        self.icon = icon
+        self.tone = tone
+        self.title = title
+        self.detail = detail
+        action = (label, path)
+    }
+
+    /// - Parameter client: the account that it concerns, if that is not the current one.
+    package func html(for client: FleetAccount?) -> HTML {
+        let label = HTML(action.label)
+        guard let client else {
+            return .task(
+                icon, tone, HTML(title), HTML(detail), action: .linkButton(action.path, label))
+        }
+        let fields = HTML.hidden("account", "\(client.id)") + .hidden("to", action.path.text)
+        return .task(
+            icon, tone, "\(user: client.name) · \(title)", HTML(detail),
+            action: .form(.switchAccount, label, isPrimary: false, fields))
+    }
+
+    /// The entries about an account's own status, uploads, readings and certificates.
+    package static func items(of account: FleetAccount) -> [Attention] {
+        let totals = account.totals
+        let roles = account.roles ?? []
+        var items = [status(account.status)] + account.sources.flatMap { source($0, roles) }
+        let reported = account.sources.compactMap(\.jobWithRefusals)
+        items.append(account.latestFile.flatMap { reported.contains($0.id) ? nil : file($0) })
+        items += HoldingState.allCases.map { fault($0, totals.held($0)) }
+        items += OpenWork.allCases.filter { roles.contains(role(for: $0)) }.map { kind in
+            totals.work[kind].flatMap { ownWork(kind, $0) }
+        }
+        return items.compactMap(\.self)
+    }
+
+    private static func status(_ status: ProtoAccountStatus) -> Attention? {
+        switch status {
+        case .pending:
+            Attention(
+                .clock, .waiting, Phrase("This account is not approved yet"),
+                Phrase("The initiative has to approve this account before it can do anything."),
+                Phrase("Get help"), to: .help.at("contact"))
+        case .suspended:
+            Attention(
+                .cross, .bad, Phrase("The initiative has suspended this account"),
+                Phrase("It can do nothing until the suspension is lifted. Ask the initiative why."),
+                Phrase("Get help"), to: .help.at("contact"))
+        default: nil
+        }
+    }
+
+    /// The partner's error may name hosts and logins, so only the operator's log has it.
+    private static func source(_ source: FleetAccount.SourceProblem, _ roles: KeyRoles)
+        -> [Attention?]
+    {
+        let name = PhraseValue.user(source.name)
+        let failure = Attention(
+            .plug, .bad, Phrase("Readings from {source} could not be fetched", ["source": name]),
+            Phrase("The portal keeps trying. If this persists, tell its operator."),
+            Phrase("Get help"), to: .help.at("contact"))
+        let refusals = source.jobWithRefusals.map {
+            Attention(
+                .warning, .waiting,
+                Phrase("Some readings from {source} were refused", ["source": name]),
+                Phrase("No certificates are issued for them until they are corrected."),
+                Phrase("Fix rows"), to: .job($0))
+        }
+        let mayOpen = !roles.isDisjoint(with: Job.Kind.reads.roles)
+        return [source.hasFailed ? failure : nil, mayOpen ? refusals : nil]
+    }
+
+    private static func file(_ file: FileSummary) -> Attention? {
+        let name = PhraseValue.user(file.name)
+        return switch file.state {
+        case .preview:
+            Attention(
+                .document, .neutral, Phrase("{file} is not recorded yet", ["file": name]),
+                Phrase("Confirm the upload, or discard it."), Phrase("Open upload"), to: file.path)
+        case .stopped:
+            Attention(
+                .cross, .bad, Phrase("The import of {file} has stopped", ["file": name]),
+                Phrase("Its remaining rows are not recorded."), Phrase("Open upload"), to: file.path
+            )
+        case .done where file.refused > 0:
+            Attention(
+                .warning, .waiting,
+                Phrase(
+                    "{count} row of {file} was refused",
+                    plural: "{count} rows of {file} were refused", count: file.refused,
+                    ["file": name]),
+                Phrase("Correct the refused rows and upload them again."), Phrase("Fix rows"),
+                to: file.path)
+        default: nil
+        }
+    }
+
+    private static func fault(_ state: HoldingState, _ amount: UInt64) -> Attention? {
+        guard amount > 0 else { return nil }
+        func held(_ title: Phrase) -> Attention {
+            Attention(
+                .warning, .bad, title,
+                Phrase("These certificates cannot be sold, transferred or redeemed."),
+                Phrase("View certificates"), to: .certificates)
+        }
+        func redeemed(_ title: Phrase) -> Attention {
+            Attention(
+                .warning, .bad, title,
+                Phrase("The affected statements carry a warning. Check them before you report."),
+                Phrase("View statements"), to: .statements)
+        }
+        return switch state {
+        case .frozen: held(Phrase("{amount} kWh are frozen", ["amount": amount]))
+        case .doubted: held(Phrase("{amount} kWh are doubted", ["amount": amount]))
+        case .redeemedFrozen:
+            redeemed(Phrase("{amount} kWh redeemed, but frozen", ["amount": amount]))
+        case .redeemedDoubted:
+            redeemed(Phrase("{amount} kWh redeemed, but doubted", ["amount": amount]))
+        default: nil
+        }
+    }
+}

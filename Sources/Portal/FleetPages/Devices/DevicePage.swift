@@ -1,0 +1,143 @@
+import Client
+import FormData
+import HTTPTypes
+import Intake
+import Ledger
+import Localization
+import Markup
+import PortalCore
+import PortalImports
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// One device of the account or of a client.
+struct DeviceModel: Sendable {
+    let now: Timestamp
+    let device: V1.Device
+    /// The user's roles in the owner's account.
+    let roles: KeyRoles
+    var name: String?
+    /// Its latest revision, if that is not in force yet.
+    var scheduled: V1.Device?
+    var promises: [V1.DevicePromise] = []
+    /// The latest first.
+    var months: [V1.DeviceMonth] = []
+    /// Of the owner and the buyers.
+    var accounts = AccountNames()
+    var mayErase = false
+}
+
+/// Shows and changes one device.
+struct DevicePage: VisitorPage {
+    private static let recentMonths = 13
+
+    let visit: Visit
+    let jobs: JobService
+
+    static var unknown: PortalAnswer {
+        .problem(
+            Phrase("No such device"),
+            "<p>\(tr("It does not belong to your account or to one of your clients."))</p>",
+            .notFound)
+    }
+
+    /// The user's roles for an owner's devices; nil if they are not the user's to see.
+    private func roles(for owner: AccountID) async throws -> KeyRoles? {
+        if owner == visitor.account { return visitor.roles }
+        guard !visitor.isClient else { return nil }
+        return try await client.roles(of: visitor.own, for: owner)?.intersection(
+            visitor.roles)
+    }
+
+    private func find(_ text: String) async throws -> DeviceModel? {
+        guard let id = DeviceID(argument: text),
+            let device = try await client.find(.device(id)),
+            let roles = try await roles(for: device.owner)
+        else { return nil }
+        var model = DeviceModel(now: context.clock.now, device: device, roles: roles)
+        model.name = try await store.names(of: [device])[id]
+        model.mayErase =
+            device.owner == visitor.account && DeviceErasure(visit: visit, jobs: jobs).isAllowed
+        return model
+    }
+
+    func page(
+        _ text: String, _ values: FormValues = FormValues(), problems: [String: String] = [:],
+        notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        guard var model = try await find(text) else { return Self.unknown }
+        let id = model.device.id
+        if let latest = try await client.first(.revisions(of: id)), latest.effective > model.now {
+            model.scheduled = latest
+        }
+        model.promises = try await client.all(.promises(of: id))
+        model.months = try await client.page(.months(of: id), limit: Self.recentMonths).items
+        model.accounts = try await client.names(
+            of: [model.device.owner] + model.promises.map(\.buyer))
+        return .page(
+            DeviceView(model: model, values: values, problems: problems, notice: notice).page)
+    }
+
+    // MARK: Changes
+
+    func change(_ text: String, _ values: FormValues) async throws -> PortalAnswer {
+        guard let model = try await find(text) else { return Self.unknown }
+        guard let form = DeviceForms.Form(rawValue: values["do"]) else {
+            return try await values["do"] == "erase" ? erase(model, values) : page(text)
+        }
+        do {
+            if let question = try await submit(form, values, model) { return question }
+        } catch let problem as RowProblem {
+            return try await page(
+                text, values,
+                problems: [problem.column ?? form.mainField: problem.message.localized])
+        } catch ClientFailure.refused(let reason) {
+            let field = reason.code == .commissionedInFuture ? "commissioningDate" : form.mainField
+            return try await page(text, values, problems: [field: reason.localized])
+        }
+        return try await page(text, notice: .done(tr("The change is recorded.")))
+    }
+
+    /// - Returns: a request for confirmation, if nothing was signed yet.
+    private func submit(
+        _ form: DeviceForms.Form, _ values: FormValues, _ model: DeviceModel
+    ) async throws -> PortalAnswer? {
+        let id = model.device.id
+        let editor = editor(for: model.device.owner)
+        switch form {
+        case .meter:
+            guard let hash = DeviceNaming.hash(ofMeter: values["meter"]) else {
+                throw DeviceFields.problem("meter", Phrase("That is not a serial number."))
+            }
+            try await editor.replaceMeter(of: id, by: hash)
+        case .change:
+            let start = try DeviceFields.start(form.mainField, values, now: model.now)
+            try await editor.revise(id, from: start) {
+                try DeviceFields.revised($0, by: values, now: model.now)
+            }
+        case .close:
+            let end = try DeviceFields.start(form.mainField, values, now: model.now)
+            guard ConfirmationPage.isConfirmed(values) else {
+                let question = try await DeviceClosing(visit: visit).question(
+                    [model.device], values)
+                return .page(question.page(sendingTo: .device(id)))
+            }
+            try await editor.close([id], from: end)
+        }
+        return nil
+    }
+
+    private func erase(_ model: DeviceModel, _ values: FormValues) async throws -> PortalAnswer {
+        guard model.mayErase else {
+            return .problem(
+                Phrase("Only the owner can erase it"),
+                "<p>\(tr("Ask an administrator of the account."))</p>", .forbidden)
+        }
+        let erasure = DeviceErasure(visit: visit, jobs: jobs)
+        let id = model.device.id
+        guard ConfirmationPage.isConfirmed(values) else { return erasure.question(id, values) }
+        return try await page("\(id)", notice: try await erasure.erase(model.device))
+    }
+}

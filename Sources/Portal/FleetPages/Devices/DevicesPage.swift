@@ -1,0 +1,109 @@
+import Client
+import FormData
+import Foundation
+import Intake
+import Ledger
+import Localization
+import Markup
+import PortalCore
+import PortalImports
+import PortalKit
+import Primitives
+import Wire
+
+/// Lists, exports and registers devices.
+struct DevicesPage: VisitorPage {
+    private static let recentFiles = 5
+
+    let visit: Visit
+
+    /// - Parameter values: the list's filters, or a form that is shown again.
+    func page(
+        _ values: FormValues = FormValues(), problems: [String: String] = [:],
+        notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        let files = try await JobListModel(
+            JobQuery(account: visitor.account, roles: visitor.roles, kind: .devices),
+            limit: Self.recentFiles, store)
+        let view = DevicesView(
+            list: try await finder(values).page(), files: files, values: values,
+            problems: problems, notice: notice)
+        return .page(view.page)
+    }
+
+    func export(_ query: FormValues) async throws -> PortalAnswer {
+        let finder: DeviceFinder = try await finder(query, exports: true)
+        return .download(Download(name: "devices.csv") { try await finder.writeCSV(to: $0) })
+    }
+
+    private func finder(_ query: FormValues, exports: Bool = false) async throws -> DeviceFinder {
+        let loader = FleetLoader(visit: visit)
+        return try await DeviceFinder(
+            DeviceList.listing(query), loader, clients: loader.managedClients(), exports: exports)
+    }
+
+    /// The table for registering many devices.
+    ///
+    /// - Parameter folder: for a temporary file.
+    static func template(_ folder: String) throws -> PortalAnswer {
+        let path = folder + "/template-" + Seal.random(16).hex
+        defer { try? FileManager.default.removeItem(atPath: path) }
+        // These codes are the same for all solar devices.
+        let kept = DeviceLayout.columns.indices.filter {
+            !["fuelCode", "deviceTypeCode"].contains(DeviceLayout.columns[$0])
+        }
+        let rows = [DeviceLayout.columns, DeviceLayout.example].map { row in kept.map { row[$0] } }
+        try WorkbookFile.write(rows, sheet: "Devices", to: path)
+        return .file(try KeyFile.readFile(path, limit: 1 << 20), name: "devices.xlsx")
+    }
+
+    func register(_ values: FormValues) async throws -> PortalAnswer {
+        let missing = ["deviceDescription", "offTaker"].filter { values[$0].isEmpty }
+        guard missing.isEmpty else {
+            let problems = missing.map { ($0, Phrase("Please choose.").localized) }
+            return try await page(values, problems: Dictionary(uniqueKeysWithValues: problems))
+        }
+        let row: DeviceRow
+        do {
+            row = try DeviceFields.row(values)
+        } catch let problem as RowProblem {
+            return try await page(
+                values, problems: [problem.column ?? "externalId": problem.message.localized])
+        }
+        guard let outcome = try await submit(row, isConfirmed: values["accept"] == "yes") else {
+            return try await page(values)
+        }
+        if case .refused(let problem) = outcome.status {
+            let isDate = problem.number == Int(RefusalCode.commissionedInFuture.rawValue)
+            let field =
+                problem.remedy?.isConfirmation == true
+                ? "accept" : isDate ? "commissioningDate" : ""
+            return try await page(values, problems: [field: problem.localized])
+        }
+        try await rememberName(of: row)
+        return try await page(
+            notice: DevicesView.notice(
+                outcome, name: row.externalID.text, typed: values["externalId"]))
+    }
+
+    private func submit(_ row: DeviceRow, isConfirmed: Bool) async throws -> DeviceOutcome? {
+        var outcome: DeviceOutcome?
+        var importer = DeviceImport(
+            signer, channel: .web, acceptsDoubts: isConfirmed, updates: isConfirmed
+        ) {
+            outcome = $0
+        }
+        do {
+            try await importer.register([.success(row)])
+        } catch let failure as ClientFailure where !failure.isRefusal {
+            // The ledger may still record it.
+            try await rememberName(of: row)
+            throw failure
+        }
+        return outcome
+    }
+
+    private func rememberName(of row: DeviceRow) async throws {
+        try await store.remember([(row.externalID, row.writtenName)], of: visitor.account)
+    }
+}

@@ -1,0 +1,56 @@
+import Client
+import HTTPTypes
+import Intake
+import Ledger
+import PortalImports
+import Primitives
+
+/// The progress or the result of an upload.
+struct JobResponse: PartnerResponse {
+    private let job: Job
+    private let refusals: [RefusedRow]
+    private let hasRefusedRows: Bool
+
+    static func path(_ id: some CustomStringConvertible) -> String { "/v1/jobs/\(id)" }
+    static func refusedRowsPath(_ id: some CustomStringConvertible) -> String {
+        path(id) + "/refused.csv"
+    }
+
+    /// - Throws: if the file was refused as a whole.
+    init(_ job: Job, files: UploadFiles) throws(PartnerProblem) {
+        if job.state == .stopped, job.counts == Job.Counts() {
+            throw PartnerProblem(.unprocessableContent, job.problem?.parameterText ?? "")
+        }
+        self.job = job
+        hasRefusedRows = job.state != .waiting && FileStatus(path: files.refusals(job.id)) != nil
+        refusals = hasRefusedRows ? files.refusedRows(job.id) : []
+    }
+
+    var status: HTTPResponse.Status { job.state == .waiting ? .accepted : .ok }
+    var location: String? { JobResponse.path(job.id) }
+
+    var json: CanonicalJSON {
+        let state: CanonicalJSON =
+            switch job.state {
+            case .preview, .waiting: "working"
+            case .done: "done"
+            case .stopped: "stopped"
+            }
+        let rows = refusals.map { row -> CanonicalJSON in
+            [
+                "line": .integer(Int64(row.line)),
+                "device": row.device.map { .string($0) } ?? .null,
+                "refusal": row.code.map { .integer(Int64($0.rawValue)) } ?? .null,
+                "reason": .string(row.problem.parameterText),
+            ]
+        }
+        return [
+            "id": .integer(job.id), "job": .string(JobResponse.path(job.id)), "state": state,
+            "recorded": .integer(Int64(job.counts.recorded)),
+            "known": .integer(Int64(job.counts.known)),
+            "refused": .integer(Int64(job.counts.refused)), "refusals": .array(rows),
+            "refusedRows": hasRefusedRows ? .string(JobResponse.refusedRowsPath(job.id)) : .null,
+            "reason": job.problem.map { .string($0.parameterText) } ?? .null,
+        ]
+    }
+}

@@ -1,0 +1,119 @@
+import Foundation
+import HTTPTypes
+import Ledger
+import LedgerSchema
+import Localization
+import PortalCore
+import Primitives
+import Wire
+import Workflows
+
+/// The JSON body of a transfer, a redemption or a reservation.
+struct TradingBody {
+    enum Kind {
+        case transfer, redemption, reservation
+
+        var action: ActionName {
+            switch self {
+            case .transfer: .trade
+            case .redemption: .redeem
+            case .reservation: .reserve
+            }
+        }
+
+        /// The request's fields by their names in JSON.
+        fileprivate var fields: [String: RequestField] {
+            let selection: [String: RequestField] = [
+                "kilowattHours": .amount, "vintage": .vintage, "country": .country,
+                "offTaker": .offTaker, "kind": .deviceKind, "madeIn": .country,
+                "madeFor": .offTaker, "madeBy": .deviceKind, "minGrade": .minGrade,
+            ]
+            let own: [String: RequestField] =
+                switch self {
+                case .transfer: ["to": .recipient]
+                case .redemption:
+                    [
+                        "beneficiary": .beneficiary, "location": .location, "purpose": .purpose,
+                        "period": .period,
+                    ]
+                case .reservation:
+                    [
+                        "kilowattHours": .amount, "frequency": .frequency, "allBy": .answerBy,
+                        "devices": .devices,
+                    ]
+                }
+            return own.merging(self == .reservation ? ReservationRequest.searchFields : selection) {
+                own, _ in own
+            }
+        }
+    }
+
+    /// Every field accepts both a string and a number.
+    struct Scalar: Decodable {
+        /// Nil for any other value.
+        let text: String?
+        let flag: Bool?
+
+        init(from decoder: any Decoder) throws {
+            let value = try decoder.singleValueContainer()
+            flag = try? value.decode(Bool.self)
+            text =
+                (try? value.decode(String.self)) ?? (try? value.decode(Decimal.self))?.description
+        }
+    }
+
+    static let byteLimit = 64 * 1_024
+
+    private let kind: Kind
+    private var members: [RequestField: (name: String, text: String)] = [:]
+
+    init(_ kind: Kind, parsing bytes: [UInt8]) throws(PartnerProblem) {
+        self.kind = kind
+        guard let object = try? JSONDecoder().decode([String: Scalar].self, from: Data(bytes))
+        else {
+            throw PartnerProblem(.badRequest, "The body is not a JSON object.")
+        }
+        let fields = kind.fields
+        for (name, value) in object.sorted(by: { $0.key < $1.key }) {
+            guard let field = fields[name] else {
+                throw PartnerProblem(.badRequest, unknown: name, among: fields.keys)
+            }
+            guard let text = value.text?.singleLine else {
+                throw PartnerProblem(.badRequest, "\(name) must be a string or a number.")
+            }
+            if !text.isEmpty, let other = members.updateValue((name, text), forKey: field) {
+                throw PartnerProblem(.badRequest, "Send either \(other.name) or \(name), not both.")
+            }
+        }
+    }
+
+    func text(of field: RequestField) -> String? { members[field]?.text }
+
+    /// Nil for a reservation.
+    func move() throws -> (any MoveRequest)? {
+        switch kind {
+        case .transfer: try TransferRequest(parsing: text)
+        case .redemption: try RedemptionRequest(parsing: text)
+        case .reservation: nil
+        }
+    }
+
+    /// Checks the request with the workflow that forms and commands use.
+    ///
+    /// - Returns: one action for each transaction.
+    func actions(_ trading: Trading) async throws -> [AnyAction] {
+        do {
+            if let move = try move() { return try await move.actions(trading) }
+            return [try await trading.preview(ReservationRequest(parsing: text)).action]
+        } catch let invalid as InvalidRequest {
+            var reasons: [String: String] = [:]
+            // A field with two names is reported under the name that the client used.
+            for (name, field) in kind.fields
+            where members[field] == nil || members[field]?.name == name {
+                reasons[name] = invalid.problems[field]?.description
+            }
+            throw PartnerProblem(
+                .unprocessableContent, "The request is invalid; nothing was done.", fields: reasons)
+        }
+    }
+}

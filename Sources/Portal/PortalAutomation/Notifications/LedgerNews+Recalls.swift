@@ -1,0 +1,43 @@
+import Ledger
+import PortalCore
+import Primitives
+import Wire
+
+/// News about recalls, each with a link to the recall's page.
+extension LedgerNews {
+    static func recalls(_ event: ProtoEvent.OneOf_Event, _ body: ProtoTransactionBody)
+        -> [LedgerNews]
+    {
+        guard case .recallChanged(let change) = event, !change.ranges.isEmpty else { return [] }
+        let amount: UInt64 = change.ranges.kilowattHours
+        func toProducer(_ kind: NoticeKind) -> LedgerNews { to(change.producer, kind, amount) }
+        func toHolders(_ kind: NoticeKind) -> LedgerNews {
+            let ranges: [DRECRange] = change.ranges.compactMap { DRECRange($0) }
+            return LedgerNews(
+                kind: kind, audience: .relying(on: ranges, producer: AccountID(change.producer)))
+        }
+        let all: [LedgerNews] =
+            switch change.step {
+            case .open: [toProducer(.recallOpened)]
+            case .confirm: [toProducer(.replacementsOwed), toHolders(.certificatesRecalled)]
+            case .appeal: [to(AccountID.initiative.rawValue, .recallAppealed, amount)]
+            case .uphold: [toProducer(.recallUpheld), toHolders(.recallUpheld)]
+            // Holders have not heard of a recall that its own reviewer withdraws.
+            case .dismiss
+            where body.account != AccountID.initiative.rawValue && body.recall.step == .dismiss:
+                [toProducer(.recallDismissed)]
+            case .dismiss: [toProducer(.recallDismissed), toHolders(.recallDismissed)]
+            case .replace:
+                [
+                    toProducer(.certificatesReplaced),
+                    to(body.recall.holder, .certificatesReplaced, amount),
+                ]
+            case .unspecified, .UNRECOGNIZED: []
+            }
+        return all.map {
+            var news: LedgerNews = $0
+            news.page = .recall(LogIndex(change.recall))
+            return news
+        }
+    }
+}

@@ -1,0 +1,100 @@
+import Client
+import LedgerSchema
+import PortalCore
+import Primitives
+import Wire
+
+/// Reminders of recoveries, payments, invoices and registries. Their sources make each one unique.
+extension Reminders {
+    private static let paymentWarningSeconds: UInt64 = 3 * Timestamp.secondsPerDay
+
+    /// On days 7 and 13 of a pending change, or as soon after as the portal runs.
+    static func recovery(of account: V1.Account, at now: Timestamp) -> Notice? {
+        guard let due = account.recovery?.due, due > now else { return nil }
+        let days: UInt64 = (due.rawValue - now.rawValue - 1) / Timestamp.secondsPerDay + 1
+        guard days <= 7 else { return nil }
+        return Notice(
+            kind: .recoveryPending, account: account.id, source: "\(due) \(days == 1)", time: now,
+            amount: days)
+    }
+
+    static func payment(for sale: V1.Sale, at now: Timestamp) -> [Notice] {
+        // Older notices are deleted, and would then be repeated.
+        guard now.rawValue + paymentWarningSeconds >= sale.payBy.rawValue,
+            now.rawValue < sale.payBy.rawValue + 7 * Timestamp.secondsPerDay
+        else { return [] }
+        let isOverdue: Bool = sale.payBy < now
+        return ([sale.buyer] + (isOverdue ? [sale.seller] : [])).map {
+            Notice(
+                kind: isOverdue ? .paymentOverdue : .paymentDue, account: $0,
+                source: sale.entry.urlText, time: now,
+                amount: sale.kilowattHours, page: .sale(sale.request)
+            )
+        }
+    }
+
+    /// A month and a week before Evident's next deadline, or as soon after as the portal runs.
+    static func registryDeadlines(
+        of accounts: Set<AccountID>, at now: Timestamp, _ client: NodeClient
+    ) async throws -> [Notice] {
+        guard let next = EvidentDeadline.upcoming(at: now).first else { return [] }
+        let days: Int = next.daysLeft(at: now)
+        guard days <= EvidentDeadline.warningDays else { return [] }
+        var notices: [Notice] = []
+        for account in accounts {
+            if try await client.evidentDeadlines(of: account, at: now).isEmpty { continue }
+            notices.append(
+                Notice(
+                    kind: .registryDeadline, account: account, source: "\(next.text) \(days <= 7)",
+                    time: now, amount: UInt64(days), name: next.phrase))
+        }
+        return notices
+    }
+
+    /// Once for each proposal whose voting has opened. Older notices are deleted, and would then
+    /// be repeated.
+    func votes(of local: Set<AccountID>, at now: Timestamp) async throws -> [Notice] {
+        guard !local.isEmpty else { return [] }
+        let opened: [V1.Proposal] = try await client.all(.openProposals).filter {
+            $0.opens <= now && now.rawValue < $0.opens.rawValue + 7 * Timestamp.secondsPerDay
+        }
+        guard !opened.isEmpty, let set = try await client.first(.authorities) else { return [] }
+        return Set(set.authorities.map(\.account)).intersection(local).flatMap { member in
+            opened.filter { !$0.approvals.contains(member) }.map {
+                Notice(kind: .votingOpen, account: member, source: $0.entry.urlText, time: now)
+            }
+        }
+    }
+
+    func sales(of local: Set<AccountID>, at now: Timestamp) async throws -> [Notice] {
+        guard !local.isEmpty else { return [] }
+        let unpaid: [V1.Sale] = try await client.all(
+            ListResource(SaleRecord.list, [.saleStatus: ProtoSaleStatus.unpaid]))
+        var notices: [Notice] = unpaid.flatMap { Self.payment(for: $0, at: now) }.filter {
+            local.contains($0.account)
+        }
+        // The portal cannot read documents without a user, so it goes by the reservations.
+        guard CivilDay(now).day <= 7 else { return notices }
+        let month: CivilMonth = CivilMonth(ordinal: CivilMonth(now).ordinal - 1)
+        for owner in local {
+            for reservation in try await client.all(.reservations(owner: owner))
+            where reservation.givenDevices > 0 && reservation.end > month.start
+                && reservation.start < month.end
+            {
+                guard
+                    try await client.first(
+                        .documents(party: owner, author: reservation.buyer, kind: .request)) != nil,
+                    try await client.all(.reservedMonths(of: reservation.entry)).contains(where: {
+                        $0.month == month
+                    })
+                else { continue }
+                notices.append(
+                    Notice(
+                        kind: .invoiceDue, account: owner, source: month.text, time: now,
+                        page: .sales.with("stage", "agreed")))
+                break
+            }
+        }
+        return notices
+    }
+}

@@ -1,0 +1,45 @@
+package import Client
+import Ledger
+import Localization
+package import PortalCore
+package import Primitives
+
+/// Creates and ends standing orders. ``RunOrders`` carries them out.
+package struct Orders: Sendable {
+    private let context: PortalContext
+
+    package init(_ context: PortalContext) { self.context = context }
+
+    /// Stores an order with a new trading key.
+    ///
+    /// - Returns: whether the ledger has yet to confirm the key.
+    package func add(_ terms: OrderTerms, for account: AccountID, by signer: Signer) async throws
+        -> Bool
+    {
+        let transaction: String? = try await context.keys.issue(
+            .trading, at: StandingOrder.place, by: signer
+        ) { key in
+            // A delegate's order has a key of the delegate, but belongs to the client.
+            try await context.store.add(
+                terms, PersonKey(publicKey: key.publicKey, account: account, seed: key.seed),
+                next: terms.frequency.time(after: context.clock.seconds))
+        }
+        return transaction != nil
+    }
+
+    /// - Parameter signer: signs for the user's own account.
+    /// - Throws: a refusal if a delegate tries to end an order that another account created.
+    package func end(_ order: StandingOrder, by signer: Signer) async throws {
+        let creator: AccountID? = try await context.client.validKey(order.publicKey)?.account
+        if creator == signer.account {
+            try await context.keys.revoke(order.publicKey, by: signer)
+        } else if let creator, order.account != signer.account {
+            let name: String = try await context.client.names(of: [creator])[creator]
+            throw ClientFailure.refused(
+                Phrase(
+                    "{name} created this order and can end it.", ["name": PhraseValue.user(name)]))
+        }
+        // A delegate's key stays on the ledger, but is useless without its seed.
+        try await context.store.forget(order.publicKey)
+    }
+}

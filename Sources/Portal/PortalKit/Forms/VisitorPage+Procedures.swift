@@ -1,0 +1,191 @@
+import Client
+package import FormData
+import HTTPTypes
+package import Ledger
+package import LedgerSchema
+import Localization
+package import Markup
+package import PortalCore
+package import Primitives
+import Wire
+package import Workflows
+
+extension FieldNames {
+    static let procedures: FieldNames = FieldNames(
+        Dictionary(uniqueKeysWithValues: RequestField.allCases.map { ($0, $0.rawValue) }))
+}
+
+extension VisitorPage {
+    package var business: Business {
+        var business: Business = Business(signer, channel: .web, preparePhoto: PhotoEncoder.prepare)
+        business.devicesOfPage = { [ledger = pages.node.ledger] number in
+            try await ledger.page(number)?.devices.all
+        }
+        return business
+    }
+
+    package func require(_ roles: KeyRoles) throws {
+        if visitor.roles.isDisjoint(with: roles) { throw UnreadableDocument(.forbidden) }
+    }
+
+    /// Shows a notice above a page that is loaded afresh, so that reloading shows later replies.
+    package func redirect(to path: PortalURL, saying notice: HTML) -> PortalAnswer {
+        .redirect(pages.answers.keep(notice: notice, at: path, for: visitor))
+    }
+
+    /// Runs the procedure that a form names, once, after a confirmation if it cannot be undone.
+    ///
+    /// - Parameters:
+    ///   - next: the page after a success, if that is not `path`.
+    ///   - again: shows the form with its problems.
+    package func perform(
+        _ form: FileForm, at path: PortalURL,
+        next: (Procedure, LogIndex?) -> PortalURL? = { _, _ in nil },
+        again: (FormState) async throws -> PortalAnswer
+    ) async throws -> PortalAnswer {
+        let values: FormValues = form.values
+        guard let procedure = Procedure(rawValue: values["do"]) else { return .redirect(path) }
+        try require(procedure.roles)
+        let text: RequestText = { field in
+            guard procedure.allFields.contains(field) else { return nil }
+            return field == .confirmed ? values.filled("sure") : values.text(of: field)
+        }
+        if !ConfirmationPage.isConfirmed(values) {
+            var effects: Phrase?
+            let checked: FormState = try await check(values, .procedures) {
+                effects = try await business.consequences(of: procedure, text)
+                return .empty
+            }
+            guard checked.values["do"].isEmpty else { return try await refused(again(checked)) }
+            if let (question, yes) = procedure.confirmation(of: values, effects: effects) {
+                let harmless: [Procedure] = [
+                    .deliver, .accept, .approve, .replace, .publishInspection,
+                ]
+                return ConfirmationPage.page(
+                    question, values, to: path, yes, place: path,
+                    isGrave: !harmless.contains(procedure))
+            }
+        }
+        var number: LogIndex?
+        let state: FormState = try await submit(values, .procedures) {
+            let outcome: Business.Outcome = try await business.perform(
+                procedure, text, files: form.files)
+            number = outcome.number
+            return HTML(outcome.message)
+        }
+        guard state.values["do"].isEmpty else { return try await refused(again(state)) }
+        return redirect(to: next(procedure, number) ?? path, saying: state.notice)
+    }
+
+    /// The same page with the status of a form that has problems.
+    package func refused(_ answer: PortalAnswer) -> PortalAnswer {
+        guard case .page(var page, _, _) = answer else { return answer }
+        page.status = .unprocessableContent
+        return .page(page)
+    }
+
+    /// Runs one transaction of a longer task once, also after a kill.
+    package func once(_ name: String, _ work: () async throws -> LogIndex) async throws -> LogIndex
+    {
+        let operation: Outbox.Operation = Outbox.Operation(
+            number: Digest.sha256(Array(name.utf8)).bytes, seconds: PortalStore.applicationSeconds)
+        let outcome: Outbox.Outcome<LogIndex> = try await context.outbox.once(
+            operation, recovered: { $0 }, work: work)
+        guard let entry = outcome.result else {
+            throw ClientFailure.failed(Phrase("This form is already being sent."))
+        }
+        return entry
+    }
+}
+
+extension Procedure {
+    fileprivate func confirmation(of values: FormValues, effects: Phrase?) -> (
+        question: HTML, yes: HTML
+    )? {
+        let reason: HTML =
+            values.filled("note").map { tr("Your reason: “{note}”", ["note": HTML(user: $0)]) }
+            ?? .empty
+        return switch self {
+        case .approve: effects.map { (.sentences([HTML($0), reason]), tr("Yes, approve")) }
+        case .publishInspection: effects.map { (HTML($0), tr("Yes, publish it")) }
+        case .confirmRecall:
+            effects.map { (.sentences([HTML($0), reason]), tr("Yes, recall them")) }
+        case .reject:
+            (
+                .sentences([
+                    effects.map { HTML($0) } ?? .empty,
+                    tr("The energy of these devices goes on waiting."), reason,
+                ]),
+                tr("Yes, decline")
+            )
+        case .appeal:
+            (
+                .sentences([
+                    tr("The certificates stay frozen while the initiative decides."), reason,
+                ]), tr("Yes, appeal")
+            )
+        case .uphold:
+            (
+                .sentences([tr("The recall becomes final. This cannot be undone."), reason]),
+                tr("Yes, uphold it")
+            )
+        case .dismiss:
+            (
+                .sentences([
+                    tr("The recall ends, and its certificates can be used again."), reason,
+                ]), tr("Yes, dismiss it")
+            )
+        case .replace:
+            (
+                tr(
+                    """
+                    The producer’s available certificates go to the holders of the recalled ones. \
+                    This cannot be undone, even if the recall is dismissed.
+                    """
+                ), tr("Yes, replace them")
+            )
+        default: saleConfirmation(of: values)
+        }
+    }
+
+    private func saleConfirmation(of values: FormValues) -> (question: HTML, yes: HTML)? {
+        switch self {
+        // Only a forward sale is accepted without an invoice.
+        case .accept where values.text(of: .invoiceNumber) == nil:
+            (
+                tr(
+                    """
+                    All energy of the committed devices goes to this buyer until the order is \
+                    filled or its period ends. You cannot take them back yourself.
+                    """
+                ), tr("Accept the terms")
+            )
+        case .deliver:
+            (
+                tr(
+                    """
+                    A delivery cannot be undone. Unless you have recorded a payment, it also \
+                    records the whole invoice as received.
+                    """
+                ), tr("Yes, deliver")
+            )
+        case .cancel:
+            (
+                tr(
+                    """
+                    The sale ends, and the seller keeps the certificates. No money is refunded \
+                    here.
+                    """
+                ), tr("Yes, cancel the sale")
+            )
+        case .withdraw:
+            (
+                tr("Every member will erase its copy. This cannot be undone."),
+                tr("Erase")
+            )
+        case .release:
+            (tr("The buyer gets no further energy from these devices."), tr("Yes, release them"))
+        default: nil
+        }
+    }
+}

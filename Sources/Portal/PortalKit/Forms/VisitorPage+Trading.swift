@@ -1,0 +1,41 @@
+import Client
+package import FormData
+package import Markup
+import PortalCore
+package import Workflows
+
+extension VisitorPage {
+    package var trading: Trading { Trading(visitor.account, client) }
+
+    /// Does a form's work once, however often the form is sent.
+    ///
+    /// Checks belong inside `work`: after a success they might fail, and hide that it is done.
+    ///
+    /// - Parameters:
+    ///   - field: the field beside which a refusal appears; nil for the top of the page.
+    ///   - work: returns the message of success.
+    /// - Returns: a blank form with that message, or the submitted form with its problems.
+    package func submit(
+        _ values: FormValues, _ names: FieldNames = FieldNames([:]), refusalAt field: String? = nil,
+        _ work: () async throws -> HTML
+    ) async throws -> FormState {
+        try await check(values, names, refusalAt: field) {
+            try await once(values) { .done(try await work()) }
+        }
+    }
+
+    /// The same for work that changes nothing, and so may be repeated.
+    func check(
+        _ values: FormValues, _ names: FieldNames, refusalAt field: String? = nil,
+        _ work: () async throws -> HTML
+    ) async throws -> FormState {
+        do {
+            return FormState(notice: try await work())
+        } catch let invalid as InvalidRequest {
+            return names.state(values, invalid)
+        } catch ClientFailure.refused(let reason) {
+            if let field { return FormState(values: values, problems: [field: reason.localized]) }
+            return FormState(values: values, notice: .notice(HTML(reason.phrase), .bad))
+        }
+    }
+}

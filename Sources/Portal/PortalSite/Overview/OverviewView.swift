@@ -1,0 +1,156 @@
+import AccountPages
+import FleetPages
+import FormData
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+import Wire
+
+/// The first page after login: how is the account doing, and what needs the user?
+struct OverviewView {
+    private static let clientRows = 8
+
+    let model: OverviewModel
+    private var totals: AccountTotals { model.totals }
+
+    var page: PortalPage {
+        let balance = BalanceView(
+            totals: totals, own: model.clients.isEmpty ? nil : model.account.totals)
+        let hasChart = totals.devices.lastReadingDay != nil
+        let main =
+            hasChart ? GenerationChart(totals: totals, now: model.now).card : balance.byVintage
+        let year = FormValues(encoded: "year=\(totals.year)")
+        let sections: [HTML] = [
+            .stats(figures), AttentionList(model: model).card, firstSteps,
+            model.news?.card ?? .empty,
+            totals.vintages.isEmpty ? main : .split(main, aside: balance.card),
+            ClientTable(model.clients, year, excerpt: Self.clientRows).card,
+            hasChart ? balance.byVintage : .empty,
+            model.files.map { JobListView(model: $0).card } ?? .empty,
+            model.activity.map { ActivityView(model: $0).card } ?? .empty,
+        ]
+        return PortalPage(
+            Phrase("Overview"), menu: .overview, subtitle: subtitle, actions: actions,
+            body: "\(sections)")
+    }
+
+    private var subtitle: HTML {
+        let clients = model.clients.count
+        let devices = totals.devices.active
+        let parts: [HTML?] = [
+            HTML(user: model.account.name),
+            clients > 0 ? tr("{count} client", plural: "{count} clients", count: clients) : nil,
+            model.generates ? tr("{count} device", plural: "{count} devices", count: devices) : nil,
+            totals.devices.lastReadingDay.map { tr("Last reading: {day}", ["day": CivilDay($0)]) },
+        ]
+        return parts.compactMap(\.self).joined(by: " · ")
+    }
+
+    private var actions: HTML {
+        let roles = model.account.roles ?? []
+        var buttons: [(path: PortalURL, label: HTML, icon: Icon)] = []
+        if model.account.kind.mayOwnDevices {
+            if roles.contains(.devices) {
+                buttons.append((.devices.at("more"), tr("Add devices"), .plus))
+            }
+            if roles.contains(.metering), totals.devices.active > 0 {
+                buttons.append((.readings, tr("Upload readings"), .upload))
+            }
+        } else if roles.contains(.trading) {
+            if model.duties.isEmpty { buttons.append((.market, tr("Buy certificates"), .tag)) }
+            if model.account.totals.held(.available) > 0 {
+                buttons.append((.certificates, tr("Redeem certificates"), .check))
+            }
+        }
+        return buttons.map {
+            .linkButton($0.path, $0.label, icon: $0.icon, isPrimary: $0.path == buttons.last?.path)
+        }.joined(by: .empty)
+    }
+
+    private var firstSteps: HTML {
+        guard totals.vintages.isEmpty, totals.devices.lastReadingDay == nil,
+            model.generates || model.activity?.isNewAccount != false
+        else { return .empty }
+        return FirstSteps(account: model.account, hasDevices: totals.devices.active > 0).card
+    }
+
+    // MARK: Figures
+
+    private var figures: [HTML] {
+        guard model.duties.isEmpty else { return networkFigures + model.duties.compactMap(figure) }
+        let available = energy(
+            model.clients.isEmpty ? tr("Available") : tr("Available, with clients"),
+            totals.held(.available), note: availability)
+        let redeemed = energy(tr("Redeemed"), totals.held(.redeemed), note: tr("All years"))
+        guard model.generates else {
+            let number = HTML.stat(
+                tr("Account number"), HTML(model.account.id.description),
+                note: tr("Sellers transfer certificates to it"))
+            return [available, redeemed, number]
+        }
+        return fleetFigures + [available, redeemed]
+    }
+
+    /// Clients' certificates can be moved only in their own accounts.
+    private var availability: HTML {
+        guard model.clients.isEmpty else {
+            return tr(
+                "{amount} kWh in your own account",
+                ["amount": model.account.totals.held(.available)])
+        }
+        let offered = totals.held(.offered)
+        return offered == 0
+            ? tr("To redeem or transfer")
+            : tr("{amount} kWh more for sale or in escrow", ["amount": offered])
+    }
+
+    private var fleetFigures: [HTML] {
+        let active = totals.devices.active
+        let reporting = totals.devices[.reporting]
+        let yield = Percentage(totals.generatedWattHours, of: totals.expectedWattHours).map {
+            tr("Generation at {share} of expected", ["share": $0])
+        }
+        let share = Percentage(reporting, of: active).map {
+            tr("of {total} ({share})", ["total": active, "share": $0])
+        }
+        return [
+            energy(
+                tr("Issued for {year}", ["year": String(totals.year)]),
+                totals.issuedWattHours / WattHours.perDREC, note: yield ?? .empty),
+            .stat(tr("Devices reporting"), "\(grouped: reporting)", note: share ?? .empty),
+        ]
+    }
+
+    private var networkFigures: [HTML] {
+        guard let network = model.network else { return [] }
+        return [
+            energy(tr("Issued on this network"), network.certifiedWattHours / WattHours.perDREC),
+            .stat(.link("/accounts", tr("Participants")), "\(grouped: network.accounts)"),
+            .stat(.link("/devices", tr("Devices")), "\(grouped: network.devices)"),
+        ]
+    }
+
+    private func figure(_ duty: OpenWork) -> HTML? {
+        let label: HTML? =
+            switch duty {
+            case .verificationsToAttest: tr("Submissions to attest")
+            case .attestationsGiven: tr("Attested by you")
+            case .reviewsToDecide: tr("Submissions to review")
+            case .registryRequests: tr("Requests to answer")
+            case .certificatesToRetire: tr("Certificates to retire")
+            case .pendingAccounts: tr("Accounts to approve")
+            default: nil
+            }
+        // Applicants wait for the same person, although the ledger does not know them yet.
+        let applications = duty == .pendingAccounts ? UInt64(model.applications) : 0
+        return label.map { .stat($0, "\(grouped: (totals.work[duty] ?? 0) + applications)") }
+    }
+
+    private func energy(_ label: HTML, _ kilowattHours: UInt64, note: HTML = .empty) -> HTML {
+        .stat(label, "\(grouped: kilowattHours)", unit: "kWh", note: note)
+    }
+}

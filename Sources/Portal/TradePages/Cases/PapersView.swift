@@ -1,0 +1,196 @@
+import Client
+import FormData
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// Papers about devices: a decision for their reviewer, and its state for their owner.
+struct PapersView {
+    /// The values of the decision's buttons.
+    enum Choice: String {
+        case ticked, all, decline
+    }
+
+    /// The papers that a reviewer usually needs.
+    private static let usual: [FileSlot] = [.ownership, .commissioning, .metering, .photos]
+
+    let model: PapersModel
+    let owner: V1.Account
+    let isReviewer: Bool
+    let form: FormState
+    let messages: HTML
+
+    private var first: OpenedDocument { model.thread.first }
+    private var path: PortalURL { .paper(model.thread.number) }
+    private var declined: DeviceRanges { model.declined }
+    private var approved: Int { model.devices.count(where: model.isApproved) }
+
+    private var missing: [FileSlot] {
+        let sent: Set<String> = Set(model.thread.documents.flatMap(\.files).map(\.slot))
+        return Self.usual.filter { !sent.contains($0.rawValue) }
+    }
+
+    var page: PortalPage {
+        let count: Int = model.devices.count
+        let open: Int = model.devices.count { !model.isApproved($0) && !declined.contains($0.id) }
+        let question: Phrase =
+            isReviewer && open > 0
+            ? Phrase(
+                "Approve {count} device of {name}?", plural: "Approve {count} devices of {name}?",
+                count: open, ["name": PhraseValue.user(owner.name)]) : model.thread.subject
+        var view: DecisionView = DecisionView(question, menu: isReviewer ? .reviews : .papers)
+        view.subtitle = .sentences([
+            tr(
+                "Sent by {name} on {day}.",
+                [
+                    "name": HTML.link("/accounts/\(owner.id)", HTML(user: owner.name)),
+                    "day": HTML.date(first.header.time),
+                ]),
+            tr(
+                "Independently reviewed devices: {reviewed} of {total}.",
+                ["reviewed": approved, "total": count]),
+        ])
+        view.notice = form.notice
+        view.figures = figures
+        view.items = model.shown.map(item)
+        view.pager = pager
+        view.evidence = papers + messages
+        if isReviewer {
+            view.decision = (
+                tr("Your decision"),
+                tr("Approving issues the waiting energy, and later readings, as “reviewed”."),
+                decision + revocation
+            )
+        }
+        return view.page
+    }
+
+    private var figures: [HTML] {
+        let waiting: UInt64 = model.devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
+        let watts: UInt64 = model.devices.reduce(0) { $0 + $1.capacityWatts }
+        let doubtful: Int = model.devices.count(where: model.isDoubtful)
+        let findings: PortalURL = PortalURL.screen.with("owner", owner.id.description)
+        let sent: HTML = tr(
+            "{part} of {total}",
+            ["part": Self.usual.count - missing.count, "total": Self.usual.count])
+        return [
+            .stat(tr("Waiting to be issued"), "\(decimal: waiting.thousandth)", unit: "kWh"),
+            .stat(tr("Capacity"), "\(decimal: watts.thousandth)", unit: "kW"),
+            .stat(tr("Usual papers sent"), sent),
+            .stat(
+                tr("Devices to look at closely"), "\(doubtful)",
+                note: isReviewer ? .link(findings, tr("Findings")) : .empty),
+        ]
+    }
+
+    private func item(_ device: V1.Device) -> DecisionView.Item {
+        var item: DecisionView.Item = DecisionView.Item(
+            device, months: model.months[device.id] ?? [])
+        item.findings = model.findings[device.id] ?? []
+        if let waiting = device.waitingWattHours {
+            item.amount = tr(
+                "{energy} kWh wait", ["energy": PhraseValue.number(waiting.thousandth)])
+        }
+        if declined.contains(device.id) { item.badge = .status(tr("Declined"), .bad) }
+        if model.isApproved(device) { item.badge = .status(tr("Approved"), .good) }
+        if isReviewer {
+            item.add(model.reports[device.id])
+            let id: String = device.id.description
+            item.tick = (id, form.values.all(DecisionView.tickName).contains(id))
+        }
+        return item
+    }
+
+    private var pager: HTML {
+        func link(_ number: Int) -> String? {
+            (1...model.pageCount).contains(number) ? path.with("page", "\(number)").text : nil
+        }
+        return .pager(previous: link(model.pageNumber - 1), next: link(model.pageNumber + 1))
+    }
+
+    private var papers: HTML {
+        let declarations: [String?: HTML] = [
+            "yes": tr("Declared as the owner’s, and not sold elsewhere"),
+            "no": .status(tr("Not the owner’s"), .bad),
+        ]
+        let lacking: [HTML] = missing.map { .status(HTML($0.phrase), .waiting) }
+        return .card(
+            tr("Papers"),
+            .facts([
+                (tr("Files"), first.files.isEmpty ? tr("None") : ThreadView.files(of: first)),
+                (tr("Missing"), lacking.joined(by: " ")),
+                (
+                    tr("Environmental attributes"),
+                    declarations[first.fields["ownAttributes"]] ?? tr("Not stated")
+                ),
+            ]))
+    }
+
+    private var decision: HTML {
+        let approve: ProcedureForm = ProcedureForm(.approve, at: path, form)
+        let warning: HTML = earlyReadings
+        let others: HTML = model.devices.count > 1 ? approve.optional(.declineOthers) : .empty
+        let terms: HTML = .folded(
+            tr("First day and meters"),
+            isOpen: !warning.isEmpty || form.values.filled("from") != nil
+                || form.values.filled("meters") != nil,
+            approve.optional(.from, .meters))
+        let reason: HTML = DecisionView.reason(
+            form,
+            hint: tr("The owner reads it. Needed to decline, or to approve a doubtful device."))
+        let all: HTML = tr(
+            "Approve the device", plural: "Approve all {count}", count: model.devices.count)
+        var buttons: [DecisionView.Button] = [
+            .init(Choice.all.rawValue, all, isPrimary: model.devices.count == 1),
+            .init(Choice.decline.rawValue, tr("Decline what is not approved"), isGrave: true),
+        ]
+        if model.devices.count > 1 {
+            buttons.insert(
+                .init(Choice.ticked.rawValue, tr("Approve the ticked devices"), isPrimary: true),
+                at: 0)
+        }
+        return form.alert("devices") + form.alert("commitment")
+            + DecisionView.form(
+                at: path,
+                .hidden("commitment", first.header.commitment.hex) + warning + terms + others
+                    + reason,
+                buttons)
+    }
+
+    /// By default an approval leaves out the readings before a device's registration.
+    private var earlyReadings: HTML {
+        let early: [CivilMonth] = model.shown.filter { $0.waitingWattHours != nil }.flatMap {
+            device in
+            (model.months[device.id] ?? []).filter { month in
+                let day: Int = month.dayWattHours.firstIndex { $0 > 0 } ?? month.dayWattHours.count
+                let end: UInt64 =
+                    month.month.start.rawValue + UInt64(day + 1) * Timestamp.secondsPerDay
+                return month.wattHours > 0
+                    && end <= (device.coverage?.firstDay ?? device.registered).rawValue
+            }.map(\.month)
+        }
+        guard let month = early.min() else { return .empty }
+        return .notice(
+            tr(
+                """
+                Some readings precede the first day, at least since {month}. Set an earlier first \
+                day to cover them.
+                """,
+                ["month": month]), .waiting)
+    }
+
+    private var revocation: HTML {
+        guard approved > 0 else { return .empty }
+        let revoke: ProcedureForm = ProcedureForm(
+            .approve, at: path, FormState(),
+            fixed: [.document: model.thread.number.urlText, .revoke: "yes"])
+        return .folded(
+            tr("Revoke the approval"), revoke.html(tr("Revoke the approval"), isGrave: true))
+    }
+}

@@ -1,0 +1,61 @@
+import Client
+import FairShares
+import FormData
+import HTTPTypes
+import Hummingbird
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+
+/// The form for abuse reports, which needs no login.
+final class ReportPage: Sendable {
+    private static let lengths: [String: Int] = ["about": 200, "text": 5_000, "contact": 200]
+
+    private let pages: PageContext
+
+    init(pages: PageContext) { self.pages = pages }
+
+    func page(_ form: FormState) -> PortalAnswer {
+        let fields: [HTML.FormField] = [
+            .init(
+                "about", tr("About"),
+                hint: tr("A device such as D5, an account such as A17, or a project page’s URL.")),
+            .init("text", tr("What is wrong?"), .paragraphs(rows: 6)),
+            .init(
+                "contact", tr("Contact"),
+                hint: tr("Optional. Only the operator of this portal sees it."), isRequired: false),
+        ]
+        return .page(
+            PortalPage(
+                Phrase("Report a problem"), hasProblems: form.hasProblems,
+                body: .narrow(.form(.abuseReport, tr("Send the report"), form.html(fields)))))
+    }
+
+    func receive(_ values: FormValues) async throws -> PortalAnswer {
+        var form: FormState = FormState(values: values)
+        if try await ReportSubject(values["about"])?.owner(pages.context.client) == nil {
+            form.problems["about"] = Phrase("This was not found on the ledger.").localized
+        }
+        if values["text"].isEmpty {
+            form.problems["text"] = Phrase("Please fill this in.").localized
+        }
+        values.checkLengths(Self.lengths, &form.problems)
+        guard !form.hasProblems else { return page(form) }
+        let report: AbuseReport = AbuseReport(
+            about: values["about"], text: values.exact("text"), contact: values["contact"],
+            time: pages.context.clock.now)
+        let members: Set<AccountID> = try await pages.node.ledger.members().union([
+            .initiative
+        ])
+        try pages.context.spend(.abuseReports)
+        try await pages.context.store.add(
+            report, notifying: pages.settings.sponsor.map { [$0] } ?? members)
+        return .page(
+            PortalPage(
+                Phrase("Report a problem"),
+                body: .narrow(.done(tr("Thank you. The operator of this portal will look at it."))))
+        )
+    }
+}

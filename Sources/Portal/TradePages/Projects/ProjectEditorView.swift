@@ -1,0 +1,92 @@
+import Client
+import FormData
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+import Workflows
+
+/// The form that publishes or changes a project page.
+struct ProjectEditorView {
+    let state: FormState
+    var published: MarketListing.Page?
+    var drafts: [ProjectPresentation] = []
+    /// The number of devices without a page that the drafts leave out.
+    var unsearchedDevices: Int = 0
+
+    var searchesAll: Bool { state.values["all"] == "yes" }
+
+    private var number: String? { published?.record.number.urlText }
+    private var path: PortalURL { .project(published?.record.number) }
+
+    var page: PortalPage {
+        var form: ProcedureForm = ProcedureForm(
+            .publish, at: path, state, fixed: number.map { [.page: $0] } ?? [:])
+        let draft: ProjectPresentation? = drafts.dropFirst(Int(UInt16(state.values["draft"]) ?? 0))
+            .first
+        form.defaults =
+            (published?.presentation ?? draft)?.texts ?? [.spot: "yes", .currency: "USD"]
+        let goals: Set<DevelopmentGoal> = (try? DevelopmentGoal.set(form.text(.goals))) ?? []
+        let main: HTML = form.html(
+            tr("Publish"), isPrimary: true, form.required(.name, .devices),
+            form.optional(.story, .place, .peopleServed),
+            .hidden("goals", ""), .goals("goals", chosen: goals), photos, form.files(),
+            form.optional(.spot, .forward),
+            .field(form.field(.price, hint: tr("Public. Leave it empty for “Price on request”."))),
+            form.required(.currency), form.optional(.minimumOrder), form.required(.consent))
+        return PortalPage(
+            published == nil ? Phrase("New project page") : Phrase("Project page"),
+            menu: .projects,
+            subtitle: tr("Everything on it is public, and shown as your own statement."),
+            body: state.notice + suggestions + "<section>\(main)</section>" + erasure)
+    }
+
+    private var suggestions: HTML {
+        guard published == nil else { return .empty }
+        guard !drafts.isEmpty else {
+            return .notice(
+                tr(
+                    """
+                    You have no <a>devices</a> without a page. A device belongs to the newest \
+                    page that lists it.
+                    """,
+                    link: .devices), .waiting)
+        }
+        let links: [HTML] = drafts.enumerated().map { index, draft in
+            let count: HTML = tr(
+                "{count} device", plural: "{count} devices", count: draft.devices.count)
+            return .linkButton(
+                path.with([("draft", "\(index)"), ("all", searchesAll ? "yes" : nil)]),
+                draft.name.isEmpty ? count : HTML(user: draft.name) + .small(count))
+        }
+        guard drafts.count > 1 || unsearchedDevices > 0 else { return .empty }
+        let rest: HTML = tr(
+            "Devices left out of these suggestions: {number}. <a>Include them</a>.",
+            ["number": unsearchedDevices], link: path.with("all", "yes"))
+        return .card(
+            tr("Start from your device table"),
+            .row("\(links)") + (unsearchedDevices > 0 ? .note(rest) : .empty))
+    }
+
+    private var photos: HTML {
+        guard let published, !published.photos.isEmpty else { return .empty }
+        let items: [HTML] = published.photos.enumerated().map { index, photo in
+            let position: String = "\(index + 1)"
+            let box: HTML = .check(
+                "removePhotos", position, tr("Remove"),
+                isOn: state.values.all("removePhotos").contains(position))
+            return "<div>\(published.image(photo, isSmall: true))\(box)</div>"
+        }
+        return "<div class=\"gallery\">\(items)</div>"
+    }
+
+    private var erasure: HTML {
+        number.map {
+            ProcedureForm(.withdraw, at: path, state, fixed: [.document: $0]).html(
+                tr("Erase this page"), isGrave: true)
+        } ?? .empty
+    }
+}

@@ -1,0 +1,88 @@
+import Client
+import FormData
+import Hummingbird
+import LedgerSchema
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// Handles a registrar's records of what the registry has issued, refused or retired.
+struct RegistrarPage: VisitorPage {
+    let visit: Visit
+
+    func page(_ form: FormState) async throws -> PortalAnswer {
+        guard let model = try await RegistrarModel(trading, form.values) else {
+            return .page(RegistrarView.forbidden)
+        }
+        return .page(RegistrarView(model: model, form: form).page)
+    }
+
+    /// - Parameter id: whole certificates, such as `EAC104-2026-1..4`.
+    func page(of id: String, _ form: FormState = FormState()) async throws -> PortalAnswer {
+        guard let range = DRECRange(id), range.eacs != nil,
+            let record = try await client.find(.eac(range)),
+            let run = record.verified?.certificates.first
+        else { return .page(RegistryDecisionView.notRequested) }
+        let programmes = try await RegistrarModel.programmes(of: trading)
+        guard programmes.contains(where: { $0.number == run.programme }) else {
+            return .page(RegistrarView.forbidden)
+        }
+        return .page(
+            RegistryDecisionView(
+                range: range, parts: record.parts, isIssued: run.issued != nil, form: form
+            ).page)
+    }
+
+    /// Receives a form with the registry's document.
+    func receive(_ id: String, _ request: Request) async throws -> PortalAnswer {
+        do {
+            return try await UploadForm.receive(request, in: context.folder) { values, file in
+                try FormOwner.check(values, visitor, to: .file)
+                let document = try file.flatMap {
+                    $0.size > 0 ? Digest.sha256(try KeyFile.readFile($0.path)) : nil
+                }
+                return try await record(id, values, document)
+            }
+        } catch is MultipartReader.Problem {
+            let problem = InvalidRequest([
+                .document: Phrase("The upload was incomplete. The limit is 100 MB.")
+            ])
+            return try await page(of: id, FieldNames([:]).state(FormValues(), problem))
+        }
+    }
+
+    private func record(_ id: String, _ values: FormValues, _ document: Digest?) async throws
+        -> PortalAnswer
+    {
+        let names = RegistryDecisionView.names
+        var form = FormState(values: values)
+        do {
+            let decision = try RegistryDecision(
+                .init(rawValue: values["do"]) ?? .issued, block: values["block"],
+                document: document, parsing: names.text(in: values))
+            let action = try trading.action(for: decision)
+            if let doubt = decision.doubt, values["acceptDay"] != "yes" {
+                form.problems["acceptDay"] = doubt.localized
+                return try await page(of: id, form)
+            }
+            let notice = try await once(values) {
+                var signer = signer
+                signer.isConfirmed = values["accept"] == "yes"
+                _ = try await signer.submit(action, channel: .web)
+                return .done(tr("It is on the ledger."))
+            }
+            return try await page(FormState(notice: notice))
+        } catch let invalid as InvalidRequest {
+            form = names.state(values, invalid)
+        } catch let doubt as Unconfirmed {
+            form.problems["accept"] = doubt.phrase.localized
+        } catch ClientFailure.refused(let reason) {
+            form.notice = .notice(HTML(reason.phrase), .bad)
+        }
+        return try await page(of: id, form)
+    }
+}

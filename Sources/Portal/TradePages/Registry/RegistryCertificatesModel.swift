@@ -1,0 +1,100 @@
+import Client
+import FormData
+import LedgerSchema
+import PortalCore
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// The registry certificates that an account holds, and those that it can request.
+struct RegistryCertificatesModel {
+    /// Consecutive certificates in one state.
+    struct Row {
+        let range: DRECRange
+        let parts: [Standing.Part]
+        let isIssued: Bool
+        /// The registry's serial numbers; nil if they are not issued, or were not looked up.
+        let numbers: ClosedRange<UInt64>?
+
+        var isUsable: Bool { isIssued && parts.faults.isEmpty }
+    }
+
+    let lots: PagedList<V1.Lot>
+    let rows: [Row]
+    let projects: [ProjectID: V1.Project]
+    /// The account's own attested projects.
+    let facilities: PagedList<V1.Project>
+    /// Their series with at least 1 MWh that no registry was asked for, latest first.
+    let candidates: [SeriesID]
+    /// The series that ``due`` covers. Finding due MWh needs the readings, so a page has only one.
+    let dueSeries: SeriesID?
+    private(set) var due: [DueCertificates.Run] = []
+    /// Evident's next deadlines, if they concern the account.
+    let deadlines: [EvidentDeadline]
+    let now: Timestamp
+
+    init(_ trading: Trading, _ values: FormValues) async throws {
+        let client = trading.client
+        let account = trading.account
+        now = trading.now
+        deadlines = try await client.evidentDeadlines(of: account, at: trading.now)
+        let location = ListLocation(
+            path: .registryCertificates, values: values, filters: ["vintage"])
+        // Rows join neighbouring lots, which needs the node's order.
+        lots = try await location.unsortedPage(
+            of: .lots(of: account, .official, vintage: location.year("vintage")), client,
+            cursor: "cursor")
+        // One request finds the numbers of a single series, or all numbers of a small network.
+        let series = Set(lots.items.map(\.range.series))
+        let runs =
+            series.isEmpty
+            ? []
+            : try await client.page(.certificates(series: series.count == 1 ? series.first : nil))
+                .items
+        rows = Self.rows(of: lots.items.flatMap(\.parts), runs)
+        facilities = try await location.unsortedPage(
+            of: .projects(owner: account, kind: .attested), client, cursor: "facilitiesAfter")
+        candidates = facilities.items.flatMap(\.series)
+            .filter { $0.activeKilowattHours >= WattHours.drecsPerEAC }.map(\.id)
+            .sorted { ($1.vintage, $0) < ($0.vintage, $1) }
+        dueSeries = SeriesID(values["due"]) ?? candidates.first
+        let own = Dictionary(facilities.items.map { ($0.id, $0) }) { first, _ in first }
+        let others = series.union([dueSeries].compactMap(\.self)).map(\.project).filter {
+            own[$0] == nil
+        }
+        projects = try await own.merging(client.projects(others)) { first, _ in first }
+        if let dueSeries, let programme = projects[dueSeries.project]?.programme {
+            due = try await DueCertificates(
+                of: account, series: dueSeries, programme: programme, at: trading.now, client
+            ).runs
+        }
+    }
+
+    private static func rows(of parts: [Standing.Part], _ runs: [V1.Certificate]) -> [Row] {
+        let faults = parts.faults
+        let requested = parts.filter { $0.use == .requested }.map(\.range)
+        let facts = faults.map { Standing.Fact.verdict($0.verdict, $0.range) }
+        // Certificates move whole, so one frozen D-REC holds back its whole MWh.
+        let blocked = faults.compactMap {
+            DRECRange(series: $0.range.series, eacs: $0.range.touchedEACs)
+        }
+        let borders = blocked.merged + requested.merged + runs.map(\.range)
+        return parts.map(\.range).merged.flatMap { $0.split(atEndsOf: borders) }.map { range in
+            Row(
+                range: range, parts: Standing(of: range, facts: facts).parts,
+                isIssued: !requested.contains { $0.intersection(range) != nil },
+                numbers: runs.lazy.compactMap { $0.numbers(of: range) }.first)
+        }
+    }
+}
+
+extension DRECRange {
+    fileprivate func split(atEndsOf others: [DRECRange]) -> [DRECRange] {
+        let parts = others.compactMap(intersection) + [self]
+        let cuts = Set(parts.flatMap { [$0.first.rawValue, $0.last.rawValue + 1] }).sorted()
+        return zip(cuts, cuts.dropFirst()).compactMap {
+            DRECRange(series: series, first: DRECSerial($0), last: DRECSerial($1 - 1))
+        }
+    }
+}

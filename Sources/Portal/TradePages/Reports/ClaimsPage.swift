@@ -1,0 +1,151 @@
+import Claims
+import Client
+import FormData
+import Intake
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import PortalAutomation
+import PortalCore
+import PortalKit
+import Primitives
+import Workflows
+
+/// Handles claims, from the upload of consumption to the report.
+struct ClaimsPage: VisitorPage {
+    let visit: Visit
+    let service: ClaimService
+
+    func list(_ form: FormState) async throws -> PortalAnswer {
+        try require(.trading)
+        try await service.recoverClaims(of: visitor.account, key: visitor.key)
+        return .page(
+            ClaimsView(
+                claims: try service.all(of: visitor.account), name: visitor.accountName,
+                hasFactors: service.hasFactors, form: form, now: context.clock.now
+            ).page)
+    }
+
+    func page(_ id: String, _ form: FormState) async throws -> PortalAnswer {
+        try require(.trading)
+        let (claim, stage) = try service.find(id, of: visitor.account)
+        if let file = form.values.filled("file") { return .download(try claim.download(file)) }
+        let forms: ClaimForms = ClaimForms(claim: claim, form: form)
+        if stage == .reported || form.values["show"] == "report",
+            let report: ClaimReport = try claim.folder.load(ReportFiles.report)
+        {
+            let redeemed: [V1.Redemption] = try await report.redemptions(
+                of: visitor.account, client)
+            let warnings: [Phrase] =
+                try await replacement(of: report) + suspension(in: report, redeemed)
+                + claim.folder.reportWarnings()
+            return .page(
+                ClaimReportView(
+                    report: report, warnings: warnings,
+                    inspections: try await ReportInspections(redeemed, client), forms: forms
+                ).page)
+        }
+        return .page(ClaimPlanView(stage: stage, plan: try claim.plan(), forms: forms).page)
+    }
+
+    func change(_ sent: FileForm) async throws -> PortalAnswer {
+        try require(.trading)
+        var state: FormState = FormState(values: sent.values)
+        do {
+            if let question = try confirmation(sent.values) { return question }
+            guard let step = ClaimOperation(rawValue: sent.values["do"]) else {
+                if sent.values["do"] == "delete" {
+                    try await service.delete(
+                        service.find(sent.values["claim"], of: visitor.account).claim,
+                        key: visitor.key)
+                }
+                return .redirect(.reports)
+            }
+            try await service.recoverClaims(of: visitor.account, key: visitor.key)
+            let form: ClaimForm = try ClaimForm(step, sent, of: visitor.account, service)
+            try await service.start(
+                form.claim, key: visitor.key, isFromToken: false, store: form.store)
+            let claim: StoredClaim = try service.find(form.claim.id, of: visitor.account).claim
+            // A first upload that raises no question returns to its form, which has the year.
+            guard sent.values["claim"].isEmpty, let problem = claim.record.problem,
+                problem.answers.isEmpty, try claim.files(ReportFiles.claim).isEmpty
+            else { return .redirect(claim.path) }
+            try await service.delete(claim, key: visitor.key)
+            state.problems[""] =
+                Phrase(sentences: [problem.phrase, Phrase("Choose your files again.")]).localized
+        } catch let invalid as ClaimForm.Invalid {
+            state.problems = invalid.problems
+        } catch ClientFailure.refused(let reason) {
+            state.problems[""] = reason.localized
+        }
+        state.notice = state.alert("")
+        guard let id = sent.values.filled("claim") else { return try await list(state) }
+        return try await page(id, state)
+    }
+
+    /// A warning if a recall or a suspension has hit energy of the report since it was made.
+    private func suspension(in report: ClaimReport, _ redemptions: [V1.Redemption]) -> [Phrase] {
+        let faulty: UInt64 = redemptions.flatMap(\.parts).faults.kilowattHours
+        let leftOut: UInt64 = UInt64(clamping: report.leftOut) / WattHours.perDREC
+        let recalled: UInt64 = min(
+            redemptions.flatMap(\.parts).filter(\.isRecalled).kilowattHours,
+            faulty - min(faulty, leftOut))
+        guard recalled == 0 else {
+            return [
+                Phrase(
+                    """
+                    This report is out of date: {amount} kWh of it are recalled. Plan it again to \
+                    redeem their replacements.
+                    """, ["amount": recalled])
+            ]
+        }
+        let doubted: UInt64 = min(
+            redemptions.doubtedBySuspensions.kilowattHours, faulty - min(faulty, leftOut))
+        guard doubted > 0 else { return [] }
+        return [
+            Phrase(
+                """
+                This report is out of date: a suspension puts {amount} kWh of it in doubt. Make it \
+                again to leave them out, or wait until the suspension is lifted.
+                """, ["amount": doubted])
+        ]
+    }
+
+    /// A warning if the report has been restated, here or elsewhere.
+    private func replacement(of report: ClaimReport) async throws -> [Phrase] {
+        guard let entry = report.redemptions.first(where: \.bound)?.entry,
+            let all = try await client.find(.redemption(LogIndex(entry)))?.restatements,
+            let own = all.first(where: { $0.claim.hex == report.claim })
+        else { return [] }
+        return [
+            Phrase(
+                "This report is no longer current: claim {successor} replaced it on {day}.",
+                ["successor": own.successor.hex, "day": CivilDay(own.time)])
+        ]
+    }
+
+    private func confirmation(_ values: FormValues) throws -> PortalAnswer? {
+        let deletes: Bool = values["do"] == "delete"
+        guard deletes || values["do"] == ClaimOperation.redeem.rawValue,
+            !ConfirmationPage.isConfirmed(values)
+        else { return nil }
+        let claim: StoredClaim = try service.find(values["claim"], of: visitor.account).claim
+        let loss: HTML = tr(
+            """
+            The consumption and the report will be deleted from this portal. Redemptions remain, \
+            but a later report can count them only if you keep the auditor’s pack.
+            """
+        )
+        if deletes {
+            return ConfirmationPage.page(
+                loss, values, to: claim.path, tr("Delete this report"), place: .reports,
+                back: claim.path, isGrave: true)
+        }
+        let plan: ClaimPlan = try claim.folder.plan()
+        return ConfirmationPage.page(
+            .sentences([HTML(plan.question), plan.lostSites.map { HTML($0) } ?? .empty]), values,
+            to: claim.path, plan.kilowattHours > 0 ? tr("Yes, redeem") : tr("Yes, record"),
+            place: .reports, back: claim.path, isGrave: false)
+    }
+}

@@ -1,0 +1,181 @@
+import Client
+import FormData
+import Intake
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import PortalAutomation
+import PortalCore
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// A sale with the ledger's facts that its page needs.
+struct SaleModel: Sendable {
+    let deal: Deal
+    let account: AccountID
+    let parties: [AccountID: V1.Account]
+    let now: Timestamp
+    var warnings: [Phrase] = []
+    var forward: ForwardState?
+    var deliveries: [V1.Delivery] = []
+    /// For a seller who has yet to answer.
+    var allocation: Allocation?
+    /// The asking prices that a request does not meet, in their currency or at all.
+    var unmetPrices: [(project: String, price: Money)] = []
+    var draft: SaleTerms?
+    var lastInvoice: Invoice?
+    /// The delivered D-RECs, while the buyer has yet to redeem them.
+    var redeemable: [DRECRange] = []
+    /// The D-RECs that went into escrow, also after it has closed.
+    var ranges: [DRECRange] = []
+    var pools: [ProjectID: V1.Project] = [:]
+    var offTakers: [(name: Phrase, kilowattHours: UInt64)] = []
+    var isAfterOutage: Bool = false
+    /// Whether the D-RECs of a sale that is not settled are doubted.
+    var isDoubted: Bool = false
+
+    var isSeller: Bool { deal.seller == account }
+    var names: AccountNames { AccountNames(parties.compactMapValues(\.legalName)) }
+    var path: PortalURL { .sale(deal.thread.number) }
+}
+
+/// Handles purchases and sales, their invoices, and earnings.
+struct SalesPage: VisitorPage {
+    private static let pageSize: Int = 25
+    private static let unansweredStages: Set<Deal.Stage> = [.requested, .withdrawn, .expired]
+
+    let visit: Visit
+
+    func list(_ form: FormState) async throws -> PortalAnswer {
+        try require(.trading)
+        let stage: Deal.Stage? = Deal.Stage(rawValue: form.values["stage"])
+        let buyer: AccountID? = AccountID(argument: form.values["buyer"])
+        var end: LogIndex? = LogIndex(argument: form.values["cursor"])
+        var deals: [Deal] = []
+        var counted: [AccountID: Int] = [:]
+        // The stage is known only from the documents, so its filter reads on until a page is full.
+        repeat {
+            let page: HostNode.SalesList = try await pages.node.salesList(
+                visitor.account, buyer, end, Self.pageSize)
+            let found: [Deal] = try await business.readableOutlines(page.threads)
+                .compactMap { Deal($0, at: context.clock.now) }
+            deals += found.filter { stage == nil || $0.stage == stage }
+            counted.merge(page.counted, uniquingKeysWith: +)
+            end = page.next
+        } while stage != nil && end != nil && deals.count < Self.pageSize
+        if let stage, !Self.unansweredStages.contains(stage) { counted = [:] }
+        let parties: [AccountID] = deals.flatMap { [$0.buyer, $0.seller] }
+        let names: AccountNames = try await client.names(of: parties + Array(counted.keys))
+        let links: PageLinks = PageLinks(
+            .sales, form.values, keeping: ["stage", "buyer"], next: end?.urlText)
+        return .page(
+            SalesView(
+                deals: deals, counted: counted, links: links, account: visitor.account,
+                names: names, form: form, now: context.clock.now
+            ).page)
+    }
+
+    func request(_ form: FileForm) async throws -> PortalAnswer {
+        try await perform(
+            form, at: .sales, next: { $1.map { .sale($0) } }, again: list
+        )
+    }
+
+    func page(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
+        var model: SaleModel = try await model(number)
+        model.offTakers = try await business.offTakers(in: model.deal)
+        if !model.isSeller, model.deal.stage == .delivered {
+            let held: V1.Supply = try await client.get(
+                .supply(SupplyQuery(of: model.deal.buyer, page: nil, OriginFilter())))
+            model.redeemable = model.ranges.intersecting(held.ranges.sorted())
+        }
+        return .page(
+            SaleView(model: model, mayDispute: visitor.roles.contains(.admin), form: form).page)
+    }
+
+    func change(_ number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
+        try await perform(
+            form, at: .sale(number),
+            next: { $0 == .dispute ? $1.map { .caseThread($0) } : nil },
+            again: { try await page(number, $0) })
+    }
+
+    func invoice(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
+        var model: SaleModel = try await model(number)
+        model.pools = try await client.projects(model.ranges.map(\.series.project))
+        for invoice in model.deal.invoices + model.deal.account.deposits {
+            let credit: Invoice.CreditNote? = invoice.creditNotes.first {
+                $0.document.header.number == number
+            }
+            guard credit != nil || invoice.document.header.number == number else { continue }
+            let view: InvoiceView = InvoiceView(
+                invoice: invoice, credit: credit, model: model, form: form,
+                address: pages.settings.address)
+            return .page(view.page)
+        }
+        return .redirect(model.path)
+    }
+
+    func change(invoice number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
+        try await perform(
+            form, at: InvoiceView.path(number),
+            next: { _, _ in .sale(number) },
+            again: { try await invoice(number, $0) })
+    }
+
+    func earnings(asFile: Bool) async throws -> PortalAnswer {
+        try require(.trading)
+        let earnings: Earnings = try await business.earnings()
+        guard asFile else { return .page(EarningsView(earnings: earnings).page) }
+        return .file(DelimitedText.bytes(of: earnings.table), name: "earnings.csv")
+    }
+
+    private func model(_ number: LogIndex) async throws -> SaleModel {
+        try require(.trading)
+        let business: Business = business
+        let deal: Deal = try await business.deal(number)
+        var model: SaleModel = SaleModel(
+            deal: deal, account: visitor.account,
+            parties: try await client.accounts(deal.thread.parties),
+            now: context.clock.now)
+        model.forward = try await business.forwardState(of: deal)
+        model.deliveries = try await business.deliveries(of: deal)
+        let warnings: SaleWarnings = try await business.warnings(
+            about: deal, seller: model.parties[deal.seller], model.deliveries)
+        model.warnings = warnings.sentences
+        model.isDoubted = warnings.stopsSale
+        model.ranges = try await business.ranges(of: deal)
+        return model.isSeller ? try await addingSellersFacts(to: model) : model
+    }
+
+    private func addingSellersFacts(to common: SaleModel) async throws -> SaleModel {
+        var model: SaleModel = common
+        let business: Business = business
+        let deal: Deal = model.deal
+        if !model.isDoubted { model.draft = business.draft(for: deal, model.deliveries) }
+        if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
+            model.allocation = try await business.allocate(terms, of: deal.seller)
+        }
+        if deal.stage == .requested, !deal.hasSellersTerms, let terms = deal.terms {
+            for line in terms.lines {
+                guard let page = line.page, let offered = line.price,
+                    let asked = try await pages.node.ledger.page(page)?.price,
+                    asked.currency != terms.currency || asked.minor > offered
+                else { continue }
+                model.unmetPrices.append((line.name, asked))
+            }
+        }
+        if model.draft != nil || model.allocation != nil || deal.stage == .agreed {
+            model.lastInvoice = try await business.recentInvoices(of: deal.seller).first
+        }
+        // The buyer could not mark the sale as paid during an outage.
+        if let sale = deal.sale, sale.status.isOpen, sale.sellerBoundUntil < model.now {
+            model.isAfterOutage = try await store.hadOutage(
+                since: model.now.rawValue - Timestamp.secondsPerDay)
+        }
+        return model
+    }
+}

@@ -1,0 +1,115 @@
+import ArgumentParser
+import Claims
+import Client
+import Foundation
+import Intake
+import LedgerSchema
+import Localization
+import Primitives
+import Wire
+import Workflows
+
+extension ClaimCommand {
+    struct Plan: AsyncParsableCommand {
+        static let configuration: CommandConfiguration = CommandConfiguration(
+            commandName: "plan",
+            abstract: "Choose the D-RECs that best match a consumption file. It signs nothing.",
+            discussion: """
+                The file has the columns site, country, start, end and kWh, by hours, months or \
+                years. Keep the directory: the redemptions are bound to the claim in it. Planning \
+                into it again covers what is still open, and restates a changed file.
+
+                The options for reading the file are those for meter readings. Here --device \
+                names a site, and hours without an offset need --time-zone.
+
+                Example: drec claim plan use.csv --beneficiary "Acme Ltd" --year 2026 \
+                --policy hourly --account A3 --out acme-2026
+                """)
+        @Argument(help: "The consumption: CSV, a workbook or Green Button XML.") var file: String
+        @Option(help: "The organisation that claims the energy.") var beneficiary: String
+        @OptionGroup var period: ClaimedPeriod
+        @Option(
+            help: "annual, re100, hourly, or a policy file; default the directory's, or annual.")
+        var policy: String?
+        @Option(help: "The weakest grade that counts, such as reviewed.") var minGrade: String?
+        @Option(help: "A table of emission factors; may be repeated.") var factors: [String] = []
+        @Option(help: "Also redeem this much outside the policy, such as 500kWh.") var contribute:
+            String?
+        @Option(help: "The report (ZIP) or claim.json of an earlier claim that this one replaces.")
+        var restates: String?
+        @Flag(help: "Add the file's sites to the claim, and keep its other sites.")
+        var add: Bool = false
+        @Option(help: "The account that holds the D-RECs, or environment DREC_ACCOUNT.")
+        var account: AccountID?
+        @Option(help: "The directory for the claim and its plan.") var out: String
+        @Option(help: "The country of a file without that column.") var country: String?
+        @OptionGroup var reading: ReadFileOptions
+        @OptionGroup var node: NodeOptions
+
+        func run() async throws {
+            guard
+                let account = account
+                    ?? ProcessInfo.processInfo.environment["DREC_ACCOUNT"].flatMap({
+                        AccountID(argument: $0)
+                    })
+            else {
+                throw ValidationError(
+                    "--account is missing: the account that holds the D-RECs, such as A3")
+            }
+            guard
+                let amount = try contribute.map({
+                    try UInt64($0) ?? CertificateArguments.count([$0])
+                }) ?? 0
+            else {
+                throw ValidationError("--contribute: an amount, such as 500kWh")
+            }
+            var chosen: ClaimPolicy = try chosenPolicy()
+            if let minGrade {
+                chosen.minGrade = ClaimGrade(try Choice.named(minGrade, "--min-grade"))
+            }
+            let request: ClaimRequest = try ClaimRequest(
+                beneficiary: beneficiary, period: period.moments(), policy: chosen,
+                at: node.client.clock.now)
+            let consumption: ConsumptionFile = try consumption(of: request.year)
+            let tables: [FactorTable] = try FactorTable.load(factors)
+            try NewFile.makePrivateDirectory(out)
+            let folder: ClaimFolder = ClaimFolder(directory: out)
+            if let restates { try folder.adopt(claimsAt: restates, for: request) }
+            let steps: ClaimSteps = ClaimSteps(folder, account, node.client)
+            let zone: Zone? =
+                try reading.choices().timeZone == nil ? nil : reading.options().timeZone
+            let notes: [Phrase] = try await steps.define(
+                request, consumption, zone: zone, adding: add, secret: KeyFile.random().seed)
+            try folder.add(factors: tables)
+            let plan: ClaimPlan = try await steps.plan(contributing: amount, notes: notes)
+            node.answer(try plan.json(), or: plan.text(in: out))
+        }
+
+        private func chosenPolicy() throws -> ClaimPolicy {
+            guard let policy else {
+                return (try? ClaimFolder(directory: out).claim())?.claim.policy
+                    ?? ClaimPolicy.builtIn[0]
+            }
+            if let known = ClaimPolicy.builtIn.first(where: { $0.name == policy.lowercased() }) {
+                return known
+            }
+            guard FileManager.default.fileExists(atPath: policy) else {
+                throw ValidationError("--policy: \(policy) is not annual, re100, hourly or a file")
+            }
+            return try ClaimPolicy(file: KeyFile.readFile(policy))
+        }
+
+        private func consumption(of year: Int?) throws -> ConsumptionFile {
+            let table: TableFile = try TableFile(path: file, sheet: reading.sheet)
+            do {
+                var options: ReadOptions = try reading.options()
+                options.year = year
+                return try ConsumptionFile(
+                    table, options,
+                    country: country.map { try Country.argument($0, "--country") })
+            } catch let error as IntakeError {
+                throw ClientFailure.refused("nothing was planned: \(error.terminalText)")
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+import ArgumentParser
+import Client
+import Intake
+import LedgerSchema
+import Primitives
+import Wire
+import Workflows
+
+extension DeviceCommand {
+    struct Update: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "update",
+            abstract: "Change a device from a given time.",
+            discussion: """
+                Fields that you omit are unchanged. The time must be after the device's last \
+                change and not before the end of an accepted reading; the commissioning date is \
+                fixed once a reading was accepted. Country, owner and meter do not change here.
+
+                Example: drec device update D5 --capacity-kw 30 --effective 2026-07-01 \
+                --key developer.key --account A2
+                """)
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "The device.") var id: DeviceID
+        @OptionGroup var changes: DeviceChanges
+        @Option(
+            help: """
+                Date or time, 2026-07-01 or 2026-07-01T12:00:00Z; now if omitted.
+                """)
+        var effective: LocalMoment?
+        @OptionGroup var zone: TimeZoneOption
+
+        func run() async throws {
+            guard changes.isGiven else {
+                throw ValidationError("name a change, such as --capacity-kw 30")
+            }
+            let start = try effective.map { try zone.timestamp($0, "--effective") }
+            let action = try await DeviceEditor.revision(
+                of: id, from: start, signing.client, changes.applied)
+            try await signing.submit(.updateDevice(action)) { (event: V1.DeviceChanged) in
+                "\(id) changes from \(event.effective)"
+            }
+        }
+    }
+
+    struct Close: ActionCommand {
+        static let action = DeviceActions.close
+        static let configuration = CommandConfiguration(
+            commandName: "close",
+            abstract: "Close a device permanently: later readings are refused.",
+            discussion: """
+                Example: drec device close D5 --effective 2026-06-30 --key developer.key \
+                --account A2
+                """)
+        @OptionGroup var signing: SigningOptions
+        @OptionGroup var given: DescribedOptions<Self>
+        @OptionGroup var zone: TimeZoneOption
+        @OptionGroup var question: Question
+
+        func run() async throws {
+            let action = try filledAction(in: zone)
+            try question.ask(
+                "\(DeviceID(action.device)) will be closed permanently.", mustBeAnswered: false)
+            try await submit(action)
+        }
+
+        func sentence(_ action: ProtoCloseDevice, _ receipt: FinalReceipt) -> String {
+            receipt.sentence { (event: V1.DeviceChanged) in
+                "\(event.device) closed from \(event.effective)"
+            }
+        }
+    }
+}

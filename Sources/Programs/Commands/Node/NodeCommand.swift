@@ -1,0 +1,243 @@
+import ArgumentParser
+import Client
+import Ledger
+import NodeRuntime
+import Peering
+import Primitives
+import Store
+
+struct NodeCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "node", abstract: "Create, run and inspect a node.",
+        subcommands: [
+            Init.self, Run.self, Status.self, Inspect.self, BackupCommand.self,
+            RestoreCommand.self, Snapshot.self, Webhook.self, SourceCommand.self,
+        ])
+
+    struct Init: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "init",
+            abstract: "Create a node's data directory and configuration.",
+            discussion: """
+                An authority gives its vote key, and among several its TLS key and the others' \
+                addresses, a JSON object of host:port by their names. An observer follows the \
+                chain and answers queries without a vote; its TLS key is created if none is given.
+
+                Example: drec node init node --genesis genesis.json --vote-key vote.key \
+                --tls-key tls.key --log-key log.key --peers peers.json
+
+                Example: drec node init observer --genesis genesis.json --observer \
+                --peers peers.json
+                """)
+        @Argument(help: "The directory; created if missing.") var directory: String
+        @Option(help: "The network's genesis file.") var genesis: String
+        @Option(help: "Key file that signs votes.") var voteKey: String?
+        @Flag(
+            help: "The vote key has signed before and its record is lost: see node run --help.")
+        var hasVoted = false
+        @Flag(
+            help: """
+                The keys are of a seat that is not in the genesis file: one not yet granted \
+                or, with --has-voted, one granted since.
+                """)
+        var newcomer = false
+        @Option(help: "Key file of the connections with peers.") var tlsKey: String?
+        @Option(help: "Key file that signs the log.") var logKey: String?
+        @Option(help: "JSON file of the authorities' addresses.") var peers: String?
+        @Flag(help: "Create an observer, which has no vote.") var observer = false
+        @Option(help: "Port of the public endpoint.") var publicPort = 8080
+        @Option(help: "Port of the member endpoint.") var memberPort = 8081
+        @Option(help: "Port for peers; if omitted, this authority's port in --peers, or 7600.")
+        var peerPort: Int?
+        @Flag(help: "Print JSON.") var json = false
+
+        func run() async throws {
+            guard observer == (voteKey == nil) else {
+                throw ValidationError(
+                    observer
+                        ? "--vote-key: an observer has none"
+                        : "--vote-key is missing; --observer makes a node without one")
+            }
+            guard !observer || !hasVoted else {
+                throw ValidationError("--has-voted: an observer has no vote")
+            }
+            guard !observer || !newcomer else {
+                throw ValidationError("--newcomer: an observer gets no seat")
+            }
+            try NodeFiles.create(
+                NodeSetup(
+                    directory: directory, genesis: genesis, voteKey: voteKey,
+                    hasVoted: hasVoted, isNewcomer: newcomer, tlsKey: tlsKey,
+                    logKey: logKey, peers: peers, publicPort: publicPort,
+                    memberPort: memberPort, peerPort: peerPort ?? announcedPort ?? 7600))
+            let answer: CanonicalJSON = ["configuration": .string("\(directory)/node.json")]
+            Output.line(json ? Output.escaped(answer) : "created \(directory)/node.json")
+        }
+
+        /// The port of this authority's join request. Faults of the files are reported later.
+        private var announcedPort: Int? {
+            guard let peers, let voteKey, let key = try? KeyFile.load(voteKey).publicKey,
+                let own = try? GenesisFile.load(genesis).authorities.first(where: {
+                    $0.voteKey == key
+                })
+            else { return nil }
+            return try? PeersFile.load(peers).addresses[own.name]?.port
+        }
+    }
+
+    struct Run: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "run",
+            abstract: "Run a node until it is stopped; it must have been created first.",
+            discussion: """
+                Settings come from flags, then from the environment (DREC_NODE_DATA, \
+                DREC_NODE_PUBLIC_PORT, …), then from the file.
+
+                Example: drec node run --config node-0/node.json --public-port 9000
+                """)
+        @Option(help: "Configuration file, JSON.") var config: String?
+        @Option(help: "Data directory.") var data: String?
+        @Option(help: "Genesis file.") var genesis: String?
+        @Option(help: "Key file that signs votes; an observer has none.") var voteKey: String?
+        @Option(help: "Key file of the connections with peers.") var tlsKey: String?
+        @Option(help: "Key file that signs the log.") var logKey: String?
+        @Option(help: "JSON file of the authorities' addresses by their names.")
+        var peers: String?
+        @Option(help: "anyone, none, or a file of the TLS keys of observers that may connect.")
+        var observers: String?
+        @Option(help: "Host of the public endpoint.") var publicHost: String?
+        @Option(help: "Port of the public endpoint; 0 lets the system choose.")
+        var publicPort: String?
+        @Option(help: "Host of the member endpoint.") var memberHost: String?
+        @Option(help: "Port of the member endpoint.") var memberPort: String?
+        @Option(help: "Host where peers connect.") var peerHost: String?
+        @Option(help: "Port where peers connect.") var peerPort: String?
+        @Option(help: "trace, debug, info, notice, warning, error or critical.")
+        var logLevel: String?
+        @Flag(
+            help: ArgumentHelp(
+                "Sign again although the record of this node's votes is lost.",
+                discussion: """
+                    You confirm that no other process votes with this key. The node first asks its \
+                    peers for their progress, and only signs beyond that point. Needed once, after \
+                    safety.sqlite was lost.
+                    """))
+        var resumeSigning = false
+        @Option(
+            help: ArgumentHelp(
+                "With --resume-signing: an authority that will not come back, by its name.",
+                discussion: """
+                    The node does not wait to hear from it. May be given several times. Never \
+                    start that authority again with its old data.
+                    """))
+        var without: [String] = []
+        @Flag(
+            help: ArgumentHelp(
+                "With --resume-signing: continue even if too many authorities lost their votes.",
+                discussion: """
+                    Blocks that only the lost machines had are then permanently lost, and others \
+                    take their place. Read 'drec help back-up-and-restore' first.
+                    """))
+        var giveUpLostBlocks = false
+
+        func validate() throws {
+            guard resumeSigning || (without.isEmpty && !giveUpLostBlocks) else {
+                throw ValidationError(
+                    "--without and --give-up-lost-blocks go with --resume-signing.")
+            }
+        }
+
+        func run() async throws {
+            try DescriptorLimit.require(DescriptorLimit.node)
+            let flags = [
+                "data": data, "genesis": genesis, "voteKey": voteKey,
+                "public.host": publicHost, "public.port": publicPort,
+                "member.host": memberHost, "member.port": memberPort, "tlsKey": tlsKey,
+                "logKey": logKey, "peer.host": peerHost, "peer.port": peerPort,
+                "peers": peers, "observers": observers, "log.level": logLevel,
+            ].compactMapValues { $0 }
+            var configuration = try NodeConfiguration.load(file: config, flags: flags)
+            if resumeSigning {
+                configuration.signingWord = ResumeConfirmation(
+                    without: without, givesUpLostBlocks: giveUpLostBlocks)
+            }
+            try await NodeRunner.run(configuration)
+        }
+    }
+
+    struct Status: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "status",
+            abstract: "Show whether a node is healthy, and how it sees its network.",
+            discussion: """
+                The first line says what is wrong and what to do, or that all is well. \
+                Operator-only details come from the member port and are omitted without it. Exits \
+                with 2 if the node is not ready, no blocks are being finalized, or an authority is \
+                not signing.
+
+                Example: drec node status
+
+                Example: drec node status --all
+                """)
+        @OptionGroup var member: MemberOptions
+        @Flag(help: "Show all details.") var all = false
+
+        func run() async throws {
+            let status = try await member.client.getWithJSON(.status)
+            let operation = try await member.isOfOneNode ? member.client.operationReport() : nil
+            let report = NodeReport(status: status.value, operation: operation?.value)
+            let whole: CanonicalJSON = .object(
+                (status.json.object ?? [:])
+                    .merging(["operation": operation?.json ?? .null]) { _, new in new })
+            if member.node.json {
+                Output.json(whole)
+            } else {
+                for line in report.lines { Output.line(line) }
+                // A node that is not ready may refuse the request.
+                if let rules = try? await member.client.rulesInForce(), rules < 7 {
+                    Output.line(
+                        "rules".padding(to: 13)
+                            + "\(rules), under which only clients prevent double "
+                            + "claims: the initiative should run drec parameters set --rules 9")
+                }
+                if let safety = try? await NetworkSafety(member.client) {
+                    for risk in safety.risks {
+                        Output.line("unsafe".padding(to: 13) + risk.sentence)
+                    }
+                }
+                if all { Output.line("\n" + whole.outline()) }
+            }
+            if let failure = report.failure { throw ClientFailure.failed(failure) }
+        }
+    }
+
+    struct Inspect: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "inspect",
+            abstract: "Examine a stopped node's chain.",
+            discussion: """
+                With --replay every block is executed again from genesis into a new file, and \
+                chain, log, state and read models are compared row by row. With --rebuild the \
+                read models are then replaced by the replayed ones. A node that was created from a \
+                snapshot begins with it instead of genesis: base.snapshot in its data directory, \
+                or another file of the same snapshot.
+
+                Example: drec node inspect --config node-0/node.json --replay
+                """)
+        @Option(help: "Configuration file, JSON.") var config: String
+        @Flag(help: "Execute every block again and compare.") var replay = false
+        @Flag(help: "Replace the read models by replayed ones.") var rebuild = false
+        @Option(
+            help:
+                "The snapshot that the node started from; not needed if it is in its directory."
+        )
+        var snapshot: String?
+        @Flag(help: "Print JSON.") var json = false
+
+        func run() async throws {
+            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            try await ChainInspector(configuration: configuration, isJSON: json)
+                .run(replay: replay || rebuild, rebuild: rebuild, snapshot: snapshot)
+        }
+    }
+}

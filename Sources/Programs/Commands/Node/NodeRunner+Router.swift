@@ -1,0 +1,44 @@
+import Explorer
+import HTTPTypes
+import Hummingbird
+import Logging
+import Metrics
+import NodeAPI
+import NodeRuntime
+
+extension NodeRunner {
+    /// What a port answers: the reads, for members what they submit, and the pages.
+    static func router(
+        _ node: DRECNode, audience: Audience, site: PublicSite, events: EventFeed,
+        metrics: PrometheusRegistry, shares: RequestShares? = nil,
+        failures: FailedRequests = FailedRequests(), waiting: SlowPages? = nil, logger: Logger
+    ) -> Router<BasicRequestContext> {
+        let router = makeRouter(
+            for: audience, gateway: node.gateway, events: events, middleware: shares,
+            metrics: {
+                node.show(in: metrics)
+                metrics.setGauge("drec_event_listeners", Double(events.listenerCount))
+                return metrics.text()
+            },
+            report: { failure in
+                failures.note(failure)
+                logger.error(
+                    "request failed",
+                    metadata: [
+                        "request": "\(failure.requestID)", "route": "\(failure.route)",
+                        "code": "\(failure.code)", "error": "\(failure.errorType)",
+                    ])
+            },
+            count: { status in
+                Counter(
+                    label: "drec_http_responses_refused",
+                    dimensions: [("port", "\(audience)"), ("status", "\(status.code)")]
+                ).increment()
+            })
+        PageRoutes(
+            gateway: node.gateway, isForMembers: audience == .members, site: site, waiting: waiting
+        )
+        .add(to: router)
+        return router
+    }
+}

@@ -1,0 +1,57 @@
+import Archive
+import ArgumentParser
+import LedgerSchema
+import Localization
+import Primitives
+import Verifier
+
+extension VerifyCommand {
+    func verifyArchive(genesis: [UInt8], _ demands: ProofCheck.Demands) throws {
+        var progress: ProgressBar = ProgressBar("Tables", isShown: !json)
+        do {
+            let check: ArchiveCheck = try ArchiveCheck(file, genesis: genesis, demands: demands) {
+                progress.show($0, of: $1)
+            }
+            guard !json else {
+                return Output.json([
+                    "holds": .boolean(true), "tables": check.manifest.json,
+                    "time": check.time.map { .string("\($0)") } ?? .null,
+                    "inspections": .array(check.inspections.map(\.json)),
+                ])
+            }
+            Output.line(
+                "The archive holds: \(check.manifest.summary) follow from the first "
+                    + "\(check.manifest.logSize.counted("entry", "entries")) of the network's log"
+                    + (check.time.map { ", up to \($0)." } ?? "."))
+            for inspection in check.inspections { Output.line(inspection.text) }
+        } catch let fault as ArchiveFault {
+            if json {
+                Output.json(["holds": .boolean(false), "reason": .string(fault.description)])
+            } else {
+                Output.line("The archive does not hold: \(fault).")
+                if fault.description.contains(".parquet") {
+                    Output.note("An unfinished export or copy also causes this.")
+                }
+            }
+            throw ExitCode(1)
+        }
+    }
+}
+
+extension CheckedInspection {
+    fileprivate var json: CanonicalJSON {
+        [
+            "entry": .unsigned(entry.rawValue), "holds": .boolean(holds),
+            "frameWattHours": .unsigned(frameWattHours), "estimatePpm": .unsigned(bound.estimate),
+            "atMostPpm": .unsigned(bound.atMost),
+        ]
+    }
+
+    fileprivate var text: String {
+        let result: Phrase = bound.sentence(frameWattHours: frameWattHours)
+        return holds
+            ? "Inspection \(entry.rawValue) holds. \(result)"
+            : "Inspection \(entry.rawValue) does NOT hold: its inspector stated a sample that its "
+                + "seed does not draw. Do not rely on its bound."
+    }
+}

@@ -1,0 +1,155 @@
+import ArgumentParser
+import Client
+import LedgerSchema
+import Localization
+import PortalCore
+import Primitives
+import Wire
+import Workflows
+
+/// Names the procedure of a ``ProcedureCommand``, since the parser identifies commands by type.
+protocol ProcedureName: Sendable {
+    static var usage: (procedure: Procedure, example: String) { get }
+    /// The group of commands that it is in, if that is not the procedure's own.
+    static var group: String? { get }
+}
+
+extension ProcedureName {
+    static var group: String? { nil }
+}
+
+/// Runs a procedure, with an option for each of its fields.
+struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
+    private static var procedure: Procedure { Name.usage.procedure }
+
+    static var configuration: CommandConfiguration {
+        let words: [Substring] = procedure.rawValue.split(separator: "-")
+        let group: String = Name.group ?? String(words[0])
+        return CommandConfiguration(
+            commandName: String(words[1]), abstract: procedure.summary,
+            discussion: "Example: drec \(group) \(words[1]) \(Name.usage.example)")
+    }
+
+    static var described: [DescribedOption] {
+        let fields: [DescribedOption] = procedure.allFields.filter { $0 != .confirmed }.map {
+            DescribedOption(
+                name: $0.rawValue,
+                help: help(for: $0),
+                form: $0 == procedure.subject ? .positional : .optional)
+        }
+        guard procedure.fields.contains(.until) else { return fields }
+        return fields + [DescribedOption(name: "timeZone", help: TimeZoneOption.help)]
+    }
+
+    private static var energyFields: [RequestField] { [.kilowattHours, .minimumOrder, .supported] }
+
+    private static func help(for field: RequestField) -> String {
+        let help: String = procedure.help(for: field)
+        if energyFields.contains(field) { return help + " A unit may follow, as in 2MWh." }
+        return switch field {
+        case .document: help + " Several: 52,53."
+        case .lastDay: PeriodEnd.throughHelp
+        default: help
+        }
+    }
+
+    @OptionGroup var signing: SigningOptions
+    @OptionGroup var given: DescribedOptions<Self>
+    @Option(
+        help: ArgumentHelp(
+            "A file to attach, or a page's JPEG photo; may be repeated.",
+            visibility: Self.procedure.takesFiles ? .default : .private))
+    var file: [String] = []
+    @Flag(
+        help: ArgumentHelp(
+            "Do not ask for confirmation.", visibility: Self.asksFirst ? .default : .private))
+    var yes: Bool = false
+
+    private static var asksFirst: Bool { procedure.fields.contains(.confirmed) }
+
+    /// The options' values. As in other commands, a key file may stand for its public key.
+    private func texts() throws -> [String: String] {
+        var texts: [String: String] = given.texts
+        let key: String = RequestField.takeoverKey.rawValue
+        if Self.asksFirst { texts[RequestField.confirmed.rawValue] = "yes" }
+        texts[key] = try texts[key].map {
+            Array(try PublicKeyArgument(argument: $0).bytes("--takeover-key")).hex
+        }
+        for name in Self.energyFields.map(\.rawValue) {
+            texts[name] = try texts[name].map(OptionValue.kilowattHours)
+        }
+        guard let zone = texts["timeZone"] else { return texts }
+        for name in ["from", "until"] {
+            texts[name] = try texts[name].map {
+                try TimeZoneOption.timestamp($0, in: zone, "--\(name)").description
+            }
+        }
+        return texts
+    }
+
+    func run() async throws {
+        guard Self.procedure.takesFiles || file.isEmpty else {
+            throw ValidationError("--file: this command takes no files")
+        }
+        let files: [DocumentFile] = try file.map { argument in
+            let slot: FileSlot? = FileSlot.devicePapers.first { argument.hasPrefix("\($0)=") }
+            let path: String = String(argument.dropFirst(slot.map { $0.rawValue.count + 1 } ?? 0))
+            let bytes: [UInt8] = try KeyFile.readStart(of: path, count: PhotoEncoder.byteLimit + 1)
+            return DocumentFile(name: path, bytes: bytes, slot: slot)
+        }
+        var texts: [String: String] = try texts()
+        let document: String = RequestField.document.rawValue
+        // Papers name at most 10,000 devices, so a fleet has several.
+        let numbers: [Substring] = texts[document]?.split(separator: ",") ?? []
+        guard Self.procedure.subject == .document, numbers.count > 1 else {
+            return try await perform(texts, files)
+        }
+        for number in numbers {
+            texts[document] = String(number)
+            try await perform(texts, files)
+        }
+    }
+
+    private func perform(_ texts: [String: String], _ files: [DocumentFile]) async throws {
+        do {
+            try await signing.withBusiness { business in
+                if Self.asksFirst,
+                    let effects = try await business.consequences(
+                        of: Self.procedure, { texts[$0.rawValue] })
+                {
+                    var question: Question = Question()
+                    question.yes = yes
+                    // An inspection's outcome repeats its effects.
+                    if yes, Self.procedure != .publishInspection { Output.note("\(effects)") }
+                    try question.ask("\(effects)", mustBeAnswered: true)
+                }
+                let outcome: Business.Outcome = try await business.perform(
+                    Self.procedure, { texts[$0.rawValue] }, files: files)
+                let result: StepResult = await business.result(of: Self.procedure, outcome.number)
+                // A user needs only the sale's number, whichever document the step has made.
+                let number: UInt64 = (result.sale ?? result.number).rawValue
+                let suffix: String = number == 0 ? "" : "  (number \(number))"
+                signing.node.answer(result.json, or: "\(outcome.message)\(suffix)")
+            }
+        } catch let invalid as InvalidRequest {
+            let lines: [String] = RequestField.allCases.compactMap { field in
+                let option: String = "--\(DescribedOption.word(for: field.rawValue)): "
+                let isOption: Bool = field == .files || Self.procedure.fields.contains(field)
+                return invalid.problems[field].map { "\(isOption ? option : "")\($0)" }
+            }
+            throw ClientFailure.refused(lines.joined(separator: " "))
+        }
+    }
+}
+
+extension SigningOptions {
+    func withBusiness<Value>(_ work: (Business) async throws -> Value) async throws -> Value {
+        do {
+            return try await work(
+                Business(try signer(), channel: .cli, preparePhoto: PhotoEncoder.prepare))
+        } catch let error as UnreadableDocument {
+            throw error.status == .unavailable && !error.isLost
+                ? ClientFailure.failed(error.phrase) : .refused(error.phrase)
+        }
+    }
+}

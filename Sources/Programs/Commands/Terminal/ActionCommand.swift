@@ -1,0 +1,62 @@
+import ArgumentParser
+import Client
+import LedgerSchema
+import Primitives
+import SwiftProtobuf
+
+/// A command that signs one action, with an option for each field that the user fills in.
+protocol ActionCommand: DescribedCommand {
+    associatedtype Value: Message
+
+    static var action: Action<Value> { get }
+    /// The index of the field that is a positional argument; the first by default.
+    static var subject: Int? { get }
+    /// Replaces the catalogue's help for some fields.
+    static var ownHelp: [String: String] { get }
+    var signing: SigningOptions { get }
+    var given: DescribedOptions<Self> { get }
+    /// Describes the final transaction.
+    func sentence(_ action: Value, _ receipt: FinalReceipt) -> String
+}
+
+extension ActionCommand {
+    static var subject: Int? { 0 }
+    static var ownHelp: [String: String] { [:] }
+
+    static var described: [DescribedOption] {
+        action.fields.inputs.enumerated().map { place, input in
+            DescribedOption(
+                name: input.field.name, help: ownHelp[input.field.name] ?? input.help,
+                form: place == subject ? .positional : input.isRequired ? .required : .optional)
+        }
+    }
+
+    /// The positional argument as the user typed it.
+    var typedSubject: String { Self.subject.flatMap { given.texts[Self.described[$0].name] } ?? "" }
+
+    func run() async throws { try await submit(try filledAction()) }
+
+    /// - Parameter zone: applied to the option `effective`.
+    /// - Parameter converted: values to use instead of those that were typed.
+    func filledAction(in zone: TimeZoneOption? = nil, with converted: [String: String] = [:]) throws
+        -> Value
+    {
+        var value = Value()
+        for (input, option) in zip(Self.action.fields.inputs, Self.described) {
+            var text = converted[option.name] ?? given.texts[option.name]
+            if let zone, option.name == "effective", let moment = text.flatMap(LocalMoment.init) {
+                text = try zone.timestamp(moment, "--effective").description
+            }
+            guard input.fill(&value, text) else {
+                throw option.error(text ?? "", isNot: input.wanted)
+            }
+        }
+        return value
+    }
+
+    /// - Parameter remark: follows the sentence.
+    func submit(_ value: Value, remark: String = "") async throws {
+        let receipt = try await signing.submit(Self.action.wrap(value))
+        signing.report(receipt, sentence(value, receipt) + remark)
+    }
+}

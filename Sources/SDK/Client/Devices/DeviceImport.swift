@@ -1,0 +1,287 @@
+import Foundation
+package import Intake
+import Ledger
+import LedgerSchema
+import Localization
+import Primitives
+import SwiftProtobuf
+package import Wire
+
+/// Registers devices row by row, in as few transactions as their number permits.
+///
+/// What is most likely a slip is not registered: a certificate that it leads to cannot be taken
+/// back once it is sold.
+package struct DeviceImport {
+    /// The rows that are looked up together.
+    package static let batchSize = DevicePeriod.requestLimit
+    /// Half of what the ledger takes, so that even the longest details fit into a transaction.
+    private static let devicesPerTransaction = LedgerLimits.devicesPerTransaction / 2
+
+    private let signer: Signer
+    let channel: ProtoChannel
+    /// Whether doubts are known to be none.
+    let acceptsDoubts: Bool
+    /// Whether devices that differ from the file are changed.
+    let updates: Bool
+    /// Shows a doubt about a single device, and throws if the user does not want to go on.
+    package var confirm: ((String) throws -> Void)?
+    private let notify: (DeviceOutcome) -> Void
+    private var twins: DeviceTwins
+    /// The first organisation of the platform that a row named.
+    private var organisation: String?
+    /// Changes that are not sent yet: each is a transaction, and many share a request.
+    private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
+    /// The batch's devices as they were before it, with nil for new ones. Each serves one row.
+    private var resolved: [ExternalID: V1.Device?] = [:]
+    private var rules: UInt64?
+    /// What was found for the next batch.
+    private var ahead: DeviceLookup.Found?
+
+    package init(
+        _ signer: Signer, channel: ProtoChannel, acceptsDoubts: Bool = false,
+        updates: Bool = false, notify: @escaping (DeviceOutcome) -> Void
+    ) {
+        self.signer = signer
+        self.channel = channel
+        self.acceptsDoubts = acceptsDoubts
+        self.updates = updates
+        self.notify = notify
+        twins = DeviceTwins(signer.client, owner: signer.account)
+    }
+
+    private struct Candidate {
+        let row: DeviceRow
+        let profile: Profile?
+        let registration: ProtoDeviceRegistration
+    }
+
+    /// - Parameter next: the following call's items, which are looked up while these are submitted.
+    package mutating func register(
+        _ items: [Result<DeviceRow, RowProblem>], before next: [Result<DeviceRow, RowProblem>] = []
+    ) async throws {
+        if rules == nil { rules = try await signer.client.rulesInForce() }
+        let found = if let ahead { ahead } else { try await lookup(items).run() }
+        (resolved, twins.prepared, ahead) = (found.devices, found.twins, nil)
+        var candidates: [Candidate] = []
+        for item in items {
+            switch item {
+            case .failure(let problem): refuse(nil, RefusedRow(problem))
+            case .success(let row):
+                if let candidate = try await candidate(row) { candidates.append(candidate) }
+            }
+        }
+        try await submitChanges()
+        guard !candidates.isEmpty else { return }
+        // A look-up of a name that is being registered would be out of date when it is used.
+        let isIndependent = Set(candidates.map(\.row.externalID))
+            .isDisjoint(with: next.compactMap { try? $0.get().externalID })
+        let following = isIndependent && !next.isEmpty ? lookup(next) : nil
+        async let foundAhead = following?.run()
+        let profiles = candidates.compactMap(\.profile)
+        try await KeptProfiles.keeping(profiles, signer) { try await submit(candidates, $0) }
+        ahead = try await foundAhead
+    }
+
+    private func lookup(_ items: [Result<DeviceRow, RowProblem>]) -> DeviceLookup {
+        DeviceLookup(items.compactMap { try? $0.get() }, signer) {
+            !acceptsDoubts && !twins.isChecked($0)
+        }
+    }
+
+    private mutating func device(_ id: ExternalID, _ hash: Digest) async throws -> V1.Device? {
+        if let device = resolved.removeValue(forKey: id) { return device }
+        // A second row of a device is compared with what the first one made of it.
+        if changes.contains(where: { $0.row.externalID == id }) { try await submitChanges() }
+        return try await DeviceNaming.device(hash, signer.client)
+    }
+
+    /// Nil for a row that is settled: its device exists, or there is a doubt about it.
+    private mutating func candidate(_ row: DeviceRow) async throws -> Candidate? {
+        var row: DeviceRow = row
+        let hasOlderRules: Bool = rules ?? 0 < 9
+        if hasOlderRules { row.details.panelWatts = 0 }
+        let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
+        if let device = try await device(row.externalID, hash) {
+            twins.exempt(device.id)
+            compare(row, device)
+            return nil
+        }
+        var registration = ProtoDeviceRegistration()
+        registration.externalIDHash = Data(hash.bytes)
+        registration.details = hasOlderRules ? row.details.forOlderRules : row.details
+        registration.countsFrom = row.countsFrom
+        if let serial = row.meterSerial {
+            guard let hash = DeviceNaming.hash(ofMeter: serial) else {
+                refuse(
+                    row,
+                    ImportProblem(
+                        Phrase("“{text}” is not a meter serial number.", ["text": serial.cell])))
+                return nil
+            }
+            registration.details.meterHash = Data(hash.bytes)
+        }
+        if !acceptsDoubts, try await isDoubted(row) { return nil }
+        let fields = row.profile.map {
+            Profile.Field(name: $0.name, value: $0.value, salt: UInt8.salt())
+        }
+        let profile = Profile(fields: fields)
+        registration.details.profileRoot = profile.map { Data($0.root.bytes) } ?? Data()
+        return Candidate(row: row, profile: profile, registration: registration)
+    }
+
+    /// Refuses a row that is probably a mistake, and returns whether it did.
+    private mutating func isDoubted(_ row: DeviceRow) async throws -> Bool {
+        var doubts = row.doubts + [doubtOfOwner(row)].compactMap(\.self)
+        let twin = try await twins.twin(of: row.details)
+        if let twin {
+            doubts.append(
+                Phrase(
+                    """
+                    {device} of {owner} has the same place, size and commissioning date: a device \
+                    is registered only once.
+                    """,
+                    ["device": twin.id.description, "owner": twin.owner.description]))
+        }
+        let wasSold = twin?.isSold == true
+        if wasSold { doubts.append(Phrase("It was sold, and its buyer can take it over.")) }
+        if twins.isRepeated(row.details) {
+            signer.client.note(
+                "line \(row.line), \(row.externalID): an earlier row has the same place, size and "
+                    + "commissioning date. Close one of them if they are one device.")
+        }
+        guard !doubts.isEmpty else { return false }
+        let problem = ImportProblem(
+            Phrase(sentences: doubts), remedy: wasSold ? .takeOver : .acceptDoubts)
+        guard channel == .cli, !wasSold else {
+            refuse(row, problem)
+            return true
+        }
+        // A user who types in one device sees the doubt, and can still change it.
+        let question = "\(row.externalID): \(problem)"
+        if let confirm { try confirm(question) } else { signer.client.note(question) }
+        return false
+    }
+
+    /// Every device goes to the signing account, whatever organisation its row names.
+    private mutating func doubtOfOwner(_ row: DeviceRow) -> Phrase? {
+        guard !row.organisation.isEmpty else { return nil }
+        let named = row.organisation.hasPrefix("A") ? AccountID(argument: row.organisation) : nil
+        if named == signer.account { return nil }
+        if organisation == nil, named == nil {
+            organisation = row.organisation
+            signer.client.note(
+                "organizationId is not read: \(signer.account) will own the devices.")
+        }
+        guard organisation != row.organisation else { return nil }
+        return Phrase(
+            """
+            Its organizationId is {id}, but {account} would own it. Import each owner's devices \
+            for that owner's account.
+            """,
+            ["id": row.organisation.cell, "account": signer.account.description])
+    }
+
+    private mutating func compare(_ row: DeviceRow, _ device: V1.Device) {
+        guard row.countsFrom <= device.countsFrom?.rawValue ?? 0 else {
+            return refuse(
+                row,
+                ImportProblem(
+                    Phrase(
+                        """
+                        {device} counts from before {time}, which cannot be changed. Close it and \
+                        register it under a new name.
+                        """,
+                        ["device": device.id.description, "time": Timestamp(row.countsFrom)])))
+        }
+        guard let comparison = DeviceComparison(device, row), !comparison.differences.isEmpty else {
+            return notify(
+                DeviceOutcome(line: row.line, row: row, status: .known, device: device.id))
+        }
+        guard updates else { return refuse(row, ImportProblem(comparison.phrase, remedy: .update)) }
+        changes.append((row, comparison))
+    }
+
+    private mutating func submitChanges() async throws {
+        while !changes.isEmpty {
+            let results = try await signer.submit(
+                firstOf: changes.prefix(Signer.atOnce).map {
+                    Signer.Submission(action: .updateDevice($0.comparison.update))
+                }, channel: channel, isMinimal: true)
+            let sent = changes.prefix(results.count)
+            changes.removeFirst(results.count)
+            for ((row, comparison), result) in zip(sent, results) {
+                do {
+                    let entry = try result.get().index
+                    notify(
+                        DeviceOutcome(
+                            line: row.line, row: row, status: .updated,
+                            device: comparison.device.id, entry: entry,
+                            changes: comparison.differences))
+                } catch ClientFailure.refused(let reason) {
+                    let first = Phrase(sentences: [
+                        comparison.phrase, Phrase("It cannot be changed."),
+                    ])
+                    refuse(row, ImportProblem(reason, after: first))
+                }
+            }
+        }
+    }
+
+    private func submit(_ candidates: [Candidate], _ kept: KeptProfiles?) async throws {
+        // A full receipt repeats every device, which costs more than looking up the first one.
+        let isLarge: Bool = candidates.count > DeviceImport.devicesPerTransaction
+        try await signer.submit(
+            lists: candidates.batched(upTo: DeviceImport.devicesPerTransaction), in: "devices",
+            channel: channel, isMinimal: isLarge
+        ) { candidates in
+            .registerDevices(.with { $0.devices = candidates.map(\.registration) })
+        } report: { results in
+            var profiles: [Profile] = []
+            let firsts: [Digest] = results.map { hash(of: $0.0[0]) }
+            let found: [Digest: ResolvedDevice]? =
+                try await isLarge ? signer.client.resolve(firsts) : nil
+            for (candidates, result) in results {
+                switch result {
+                case .refused(let reason): refuse(candidates[0].row, ImportProblem(reason))
+                case .done(let receipt):
+                    try await report(candidates, registeredBy: receipt, found)
+                    profiles += candidates.compactMap(\.profile)
+                }
+            }
+            // If this fails the devices are registered all the same, and the file has the profiles.
+            try await signer.client.upload(profiles, kept?.path)
+        }
+    }
+
+    private func hash(of candidate: Candidate) -> Digest {
+        DeviceNaming.hash(of: candidate.row.externalID, owner: signer.account)
+    }
+
+    private func report(
+        _ candidates: [Candidate], registeredBy receipt: FinalReceipt,
+        _ found: [Digest: ResolvedDevice]?
+    ) async throws {
+        let hash: Digest = hash(of: candidates[0])
+        var first: DeviceID? = receipt.events.first(V1.DevicesRegistered.self)?.first
+        if first == nil { first = found?[hash]?.id }
+        // A node of 0.6.0 resolves no lists.
+        if first == nil { first = try await DeviceNaming.device(hash, signer.client)?.id }
+        guard let first else { throw ClientFailure.failed("the receipt names no devices") }
+        for (index, candidate) in candidates.enumerated() {
+            notify(
+                DeviceOutcome(
+                    line: candidate.row.line, row: candidate.row, status: .registered,
+                    device: DeviceID(first.rawValue &+ UInt64(index)), entry: receipt.index))
+        }
+    }
+
+    private func refuse(_ row: DeviceRow, _ problem: ImportProblem) {
+        refuse(row, RefusedRow(line: row.line, device: row.externalID.text, problem: problem))
+    }
+
+    private func refuse(_ row: DeviceRow?, _ refusal: RefusedRow) {
+        notify(
+            DeviceOutcome(
+                line: refusal.line, row: row, status: .refused(refusal.problem), refusal: refusal))
+    }
+}

@@ -1,0 +1,44 @@
+import Intake
+import LedgerSchema
+import Primitives
+
+/// Asks for a batch of rows' devices and twins together. With a node of 0.6.0 it finds nothing, and
+/// each row asks by itself.
+struct DeviceLookup: Sendable {
+    struct Found: Sendable {
+        /// Nil for a name that is not registered.
+        var devices: [ExternalID: V1.Device?] = [:]
+        var twins: [PlantLikeness: [DeviceTwins.Twin]] = [:]
+    }
+
+    private let client: NodeClient
+    private let rows: [(name: ExternalID, hash: Digest, likeness: PlantLikeness?)]
+
+    /// - Parameter isWanted: whether the devices of a likeness are needed.
+    init(_ rows: [DeviceRow], _ signer: Signer, isWanted: (PlantLikeness) -> Bool) {
+        client = signer.client
+        self.rows = rows.map { row in
+            (
+                row.externalID, DeviceNaming.hash(of: row.externalID, owner: signer.account),
+                PlantLikeness(row.details).flatMap { isWanted($0) ? $0 : nil }
+            )
+        }
+    }
+
+    func run() async throws -> Found {
+        var found = Found()
+        guard let known = try await client.resolve(rows.map(\.hash)) else { return found }
+        let devices = try await client.devices(known.values.map(\.id))
+        var likenesses: Set<PlantLikeness> = []
+        for (name, hash, likeness) in rows {
+            if let id = known[hash]?.id {
+                if let device = devices[id] { found.devices[name] = device }
+            } else {
+                found.devices[name] = .some(nil)
+                if let likeness { likenesses.insert(likeness) }
+            }
+        }
+        found.twins = try await client.resolve(Array(likenesses)) ?? [:]
+        return found
+    }
+}

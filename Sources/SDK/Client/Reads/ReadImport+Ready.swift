@@ -1,0 +1,37 @@
+import Ledger
+import LedgerSchema
+import Primitives
+import Wire
+
+extension ReadImport {
+    /// Rows before an approval's first day wait for good, and must not slow down every import.
+    private static let readyEntries: Int = 20
+
+    /// Issues the account's latest rows that waited and are covered now, for instance because their
+    /// reviewer or device was reinstated. Deferred and released readings are left to `drec issue`,
+    /// which released scripts run themselves.
+    ///
+    /// - Returns: the Wh that were issued.
+    func issueReady(after totals: ReadTotals) async throws -> UInt64 {
+        guard !plan.isDryRun, !plan.isDeferred, recorded.clients == nil, totals.accepted > 0,
+            totals.waitingForApproval == 0,
+            try await signer.client.totals(TotalsQuery(signer.account)).work[.waitingReadings] ?? 0
+                > 0
+        else { return 0 }
+        let entries: [V1.DeferredEvidence] = try await signer.client
+            .readingsToMint(of: signer.account).ready.filter { $0.waitingRows != nil }
+            .suffix(Self.readyEntries)
+        // Only entries of payments may be marked as derived, whatever this file is.
+        let channel: ProtoChannel = recorded.source == .paymentEvent ? .api : recorded.source
+        // A refused entry goes on waiting, and its rows are reported on their devices' pages.
+        try await signer.mint(entries, channel: channel) { _, _ in }
+        var issued: UInt64 = 0
+        for entry in entries {
+            let before: UInt64 = entry.waitingWattHours ?? 0
+            let after: UInt64? = try await signer.client.get(.deferredEvidence(entry.entry))
+                .waitingWattHours
+            issued += before - min(before, after ?? 0)
+        }
+        return issued
+    }
+}

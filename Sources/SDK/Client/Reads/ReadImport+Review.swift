@@ -1,0 +1,136 @@
+import Intake
+import Ledger
+import LedgerSchema
+import Primitives
+import Wire
+
+/// Readings that are recorded now and become certificates when others have looked at them.
+extension ReadImport {
+    /// Four columns of numbers: so many rows always fit into evidence (L22).
+    static let evidenceRows = 3_000
+
+    /// A row of an attested device: known, at odds with what is recorded, or new evidence.
+    mutating func takeAttested(_ record: Intake.ReadRecord, _ match: RecordedReads.Match?) {
+        guard let match else { return evidence.append(record) }
+        if match.isSame {
+            report.recognise(record, match)
+            hasKnownEvidence = true
+        } else if let read = match.read, record.kind != .aggregate {
+            report.refuse(record, RefusedRow(record, insteadOfEvidence: read))
+        } else {
+            evidence.append(record)
+        }
+    }
+
+    /// More than the sun explains: each device in an entry of its own, so that each is judged
+    /// alone.
+    mutating func submitExceptional() async throws {
+        // A month is judged as a whole: with its other days recorded, it may be none any more.
+        let again = exceptional
+        exceptional = []
+        try await submit(again)
+        let devices = ReadImport.byDevice(exceptional)
+        exceptional = []
+        var action = ProtoSubmitReads()
+        action.deferMint = true
+        var passed: [Recorded] = []
+        var failure: (any Error)?
+        do {
+            try await submit(apart: devices, as: .submitReads(action)) { report, recorded in
+                if recorded.receipt.events.first(V1.EvidenceReviewed.self) != nil {
+                    report.hold(recorded.reads, recorded.receipt, for: .review)
+                } else {
+                    passed.append(recorded)
+                }
+            }
+        } catch {
+            // The next import would know the rows that passed, and not mint them.
+            failure = error
+        }
+        // Others were quicker, and the month is as expected now.
+        for (whole, receipt) in passed {
+            let review = try await ReadReview(receipt.index, signer.client)
+            _ = try await review.mint(signer, channel: recorded.channel)
+            report.accept(whole, receipt, isDeferred: false)
+        }
+        if let failure { throw failure }
+    }
+
+    /// A dry run leaves out the rows that need a review, but once held they count towards the
+    /// ceilings. So they are tried again in the order in which they would be recorded.
+    mutating func previewExceptional() async throws {
+        let reads = whole(exceptional).reads
+        exceptional = []
+        guard !reads.isEmpty else { return }
+        let devices = Set(reads.map(\.record.externalID))
+        let earlier = whole(permitted.filter { devices.contains($0.externalID) }).reads
+        let all = try rows(earlier + reads)
+        let (client, account) = (signer.client, signer.account)
+        let ordinary = try await client.refusedRows(all, account: account)
+        let deferred = try await client.refusedRows(all, account: account, isDeferred: true)
+        let refusals = Dictionary(ordinary.map { ($0.row, $0) }) { $1 }
+        let final = Dictionary(deferred.map { ($0.row, $0) }) { $1 }
+        for (index, read) in zip(earlier.count..., reads) {
+            if let refusal = refusals[index] {
+                refuse(read.record, RefusedRow(read.record, final[index] ?? refusal))
+            } else {
+                report.permit([read])
+            }
+        }
+    }
+
+    /// “Already recorded” alone would let one believe that such rows are certificates.
+    mutating func countKnownThatWait() async throws {
+        guard !report.knownOfBatch.isEmpty else { return }
+        let (client, account) = (signer.client, signer.account)
+        let held = try await pendingEntries.entries(of: account, awaiting: .review, client)
+        let open =
+            hasKnownEvidence
+            ? try await pendingEntries.entries(of: account, awaiting: .attestors, client) : []
+        hasKnownEvidence = false
+        report.countKnown(waitingIn: held, unattestedIn: open)
+    }
+
+    /// Attestors compare each device's readings with their own.
+    mutating func submitEvidence() async throws {
+        defer { evidence = [] }
+        if plan.isDryRun {
+            return report.permit(whole(evidence).reads, as: .acceptableForAttestors)
+        }
+        var devices = ReadImport.byDevice(evidence)
+        // A device's next part goes on from the fraction that the one before has left.
+        while !devices.isEmpty {
+            let parts = devices.map { Array($0.prefix(ReadImport.evidenceRows)) }
+            try await submit(
+                apart: plan.groupsEvidence ? grouped(parts) : parts,
+                as: .submitEvidence(ProtoSubmitEvidence())
+            ) {
+                $0.hold($1.reads, $1.receipt, for: .attestors)
+            }
+            devices = devices.map { Array($0.dropFirst(ReadImport.evidenceRows)) }
+                .filter { !$0.isEmpty }
+        }
+    }
+
+    /// Joins the rows of devices that are in the same project, as far as an entry takes them.
+    private func grouped(_ devices: [[Intake.ReadRecord]]) -> [[Intake.ReadRecord]] {
+        var groups: [[Intake.ReadRecord]] = []
+        var latest: [String?: Int] = [:]
+        for rows in devices {
+            let project = assignments[rows[0].externalID]
+            if let place = latest[project],
+                groups[place].count + rows.count <= ReadImport.evidenceRows
+            {
+                groups[place] += rows
+            } else {
+                latest[project] = groups.count
+                groups.append(rows)
+            }
+        }
+        return groups
+    }
+
+    static func byDevice(_ records: [Intake.ReadRecord]) -> [[Intake.ReadRecord]] {
+        Dictionary(grouping: records, by: \.externalID).sorted { $0.key < $1.key }.map(\.value)
+    }
+}

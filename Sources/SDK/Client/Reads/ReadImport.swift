@@ -1,0 +1,344 @@
+import Intake
+import Ledger
+import LedgerSchema
+import Localization
+package import Primitives
+import Wire
+
+/// Submits reads in batches: a dry run tells the rows that would be refused, the others are
+/// submitted, and again where the state moved meanwhile (L9).
+///
+/// ``FileImport`` gives it the batches. Its copies can work at the same time on different devices.
+package struct ReadImport: Sendable {
+    /// The options of an import.
+    package struct Plan: Sendable {
+        /// Whether the reads are recorded now and minted later (L5).
+        let isDeferred: Bool
+        let isDryRun: Bool
+        /// Whether recorded readings of the same time are withdrawn.
+        let replaces: Bool
+        /// Whether to say nothing of rows that were accepted or recorded before.
+        let isQuiet: Bool
+        /// The evidence that the rows take the place of.
+        let corrects: LogIndex?
+        /// Whether the evidence of many devices shares an entry.
+        let groupsEvidence: Bool
+
+        package init(
+            isDeferred: Bool = false, isDryRun: Bool = false, replaces: Bool = false,
+            isQuiet: Bool = false, corrects: LogIndex? = nil, groupsEvidence: Bool = false
+        ) {
+            self.isDeferred = isDeferred
+            self.isDryRun = isDryRun
+            self.replaces = replaces
+            self.isQuiet = isQuiet
+            self.corrects = corrects
+            self.groupsEvidence = groupsEvidence
+        }
+    }
+
+    private static let tries = 5
+
+    /// Refusals of a row that may have been recorded before.
+    private static let repetitions: Set<RefusalCode?> = [
+        .alreadyRecorded, .windowsOverlap, .counterNotLater, .windowEmpty,
+    ]
+
+    var signer: Signer
+    /// This copy's share of the key's nonces.
+    var transactionsAtOnce: Int = Signer.atOnce
+    let plan: Plan
+    let carryPath: (@Sendable (AccountID) -> String)?
+    var carryFile: CarryFile?
+    /// The carry path that names an account's ``SentReadings``, even if that file is not opened.
+    var sentPath: (@Sendable (AccountID) -> String)?
+    var recorded: RecordedReads
+    /// Shows what a replacement withdraws, and throws if the user does not want that.
+    package var confirm: (@Sendable (String) throws -> Void)?
+    var report: ReadReport
+    let pendingEntries = PendingEntries()
+    /// Readings above the expected generation.
+    var exceptional: [Intake.ReadRecord] = []
+    /// Records of devices that an attested project has.
+    var evidence: [Intake.ReadRecord] = []
+    /// For each attested device, the dry run's sentence that names its project and start date.
+    /// Devices with equal sentences can share an entry.
+    var assignments: [ExternalID: String] = [:]
+    /// Whether rows of this batch were recorded as evidence before.
+    var hasKnownEvidence = false
+    /// Rows that replace only a part of a reading's time; the next batch may have the rest.
+    var waiting: [AccountID: [Intake.ReadRecord]] = [:]
+    /// Whether entries are attested evidence, as far as corrections have asked.
+    var evidenceEntries: [LogIndex: Bool] = [:]
+    /// The number of the rules in force, once a correction has asked for it.
+    var rules: UInt64?
+    /// Devices of which this batch repeats a recorded counter.
+    var withKnownCounter: Set<ExternalID> = []
+    /// Rows whose start is not the sender's own statement.
+    var inferred: Set<Intake.ReadRecord.Place> = []
+    /// Those of them that overlap other readings, and are not reported yet.
+    var overlapped: [Intake.ReadRecord] = []
+    /// Counters that rise faster than their device can generate. No later one counts from them.
+    var spikes: Set<Intake.ReadRecord.Place> = []
+    /// Counters that the ledger cannot count from its last one.
+    var blocked: [(record: Intake.ReadRecord, refusal: RefusedRow)] = []
+    /// The rows that a dry run has accepted, which use up a part of their months' ceilings.
+    var permitted: [Intake.ReadRecord] = []
+    /// Rows of this batch that have tried to replace a reading of 0 Wh.
+    private var replaced: Set<Intake.ReadRecord.Place> = []
+
+    /// Waits for another import that uses the same carry file.
+    ///
+    /// - Parameter carries: the path of an account's carry file; nil for a dry run without one.
+    package init(
+        _ signer: Signer, recorded: RecordedReads, plan: Plan,
+        carries: (@Sendable (AccountID) -> String)?
+    ) async throws {
+        async let account = signer.client.find(.account(signer.account))
+        self.signer = plan.isDryRun ? signer : try await signer.forManyTransactions()
+        self.plan = plan
+        self.recorded = recorded
+        carryPath = carries
+        sentPath = carries
+        report = ReadReport(isQuiet: plan.isQuiet)
+        // Check the account first, or every row would report an unknown device.
+        guard try await account != nil else {
+            throw ClientFailure.refused(
+                FailureReason(
+                    .accountUnknown,
+                    Phrase(
+                        "There is no account {account}.", ["account": signer.account.description])))
+        }
+        if let entry = plan.corrects, try await signer.client.find(.verification(entry)) == nil {
+            throw ClientFailure.refused(
+                Phrase(
+                    "Entry {entry} has no readings for attestors.", ["entry": entry.description]),
+                advice:
+                    """
+                    --corrects takes an entry of drec attestation list, and --replace corrects \
+                    other readings.
+                    """
+            )
+        }
+        try await openCarryFile()
+    }
+
+    /// Entries with submitted rows that are pending a review, by their owner.
+    var entriesUnderReview: [AccountID: Set<LogIndex>] = [:]
+
+    mutating func submit(_ items: [ReadRows.Item]) async throws {
+        (replaced, withKnownCounter, assignments) = ([], [], [:])
+        recorded.forgetDevices(exceptOf: Array(waiting.values.joined()))
+        let known = try await ofKnownDevices(items)
+        for (owner, records) in byOwner(known) {
+            try await submit(records, of: owner, isLast: false)
+        }
+    }
+
+    /// Submits the rows that waited for a further batch. Call it after the last one.
+    mutating func submitRest() async throws {
+        for owner in waiting.keys.sorted() { try await submit([], of: owner, isLast: true) }
+    }
+
+    private mutating func submit(_ records: [Intake.ReadRecord], of owner: AccountID, isLast: Bool)
+        async throws
+    {
+        try await act(for: owner)
+        let earlier = report.entriesUnderReview.count
+        let ends = deltaEnds(in: records)
+        let (distinct, repeated) = ReadImport.apart(try await withStarts(records, ends))
+        try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
+        // Recorded by now, unless they were refused.
+        try await submitAll(repeated)
+        try await settle(ends)
+        inferred = []
+        spikes = []
+        try await countKnownThatWait()
+        entriesUnderReview[owner, default: []].formUnion(
+            report.entriesUnderReview.dropFirst(earlier))
+    }
+
+    /// Includes the rows that need a review or attestation.
+    mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
+        permitted = []
+        try await submitWithChecks(try await withoutKnownCounters(records))
+        try await submitBlockedCounters(among: records)
+        try await noteUncountedEnergy(in: records)
+    }
+
+    mutating func submitWithChecks(_ records: [Intake.ReadRecord]) async throws {
+        try await submit(records)
+        if plan.isDryRun { try await previewExceptional() } else { try await submitExceptional() }
+        try await submitEvidence()
+        try await reportOverlaps()
+    }
+
+    mutating func submit(_ records: [Intake.ReadRecord]) async throws {
+        guard !records.isEmpty else { return }
+        var records = records
+        let signer = signer
+        for _ in 0..<ReadImport.tries {
+            try await settleFractions(of: records)
+            records = try await withoutMisplacedStarts(try await withoutRefused(records))
+            if records.isEmpty { return }
+            let (whole, carries) = whole(records)
+            if plan.isDryRun {
+                permitted += records
+                return report.permit(whole)
+            }
+            var action = ProtoSubmitReads()
+            action.deferMint = plan.isDeferred
+            do {
+                let receipt = try await signer.submit(
+                    .submitReads(action), reads: try rows(whole), channel: recorded.channel,
+                    itemsOf: "reads"
+                ) { try carryFile?.expect([($0, carries)]) }
+                report.accept(whole, receipt, isDeferred: plan.isDeferred)
+                try carryFile?.save(carries)
+                return
+            } catch is ItemRefused {
+                // The state moved between dry run and submission: look again.
+            }
+        }
+        throw ClientFailure.refused(Phrase("The same rows were refused again and again."))
+    }
+
+    /// A reading regardless of its line.
+    struct Content: Hashable {
+        private let device: ExternalID
+        private let start: Timestamp?
+        private let end: Timestamp
+        private let energy: NanoWattHours
+        private let kind: ProtoReadKind
+
+        init(_ record: Intake.ReadRecord) {
+            (device, start, end) = (record.externalID, record.start, record.end)
+            (energy, kind) = (record.nanoWattHours, record.kind)
+        }
+    }
+
+    /// Separates the records that repeat an earlier one.
+    static func apart(_ records: [Intake.ReadRecord]) -> (
+        records: [Intake.ReadRecord], repeated: [Intake.ReadRecord]
+    ) {
+        var seen: Set<Content> = []
+        var (first, repeated): ([Intake.ReadRecord], [Intake.ReadRecord]) = ([], [])
+        for record in records {
+            if seen.insert(Content(record)).inserted {
+                first.append(record)
+            } else {
+                repeated.append(record)
+            }
+        }
+        return (first, repeated)
+    }
+
+    // MARK: Rows that can be accepted
+
+    /// Reports a refused row, unless its period was inferred and needs a closer look.
+    mutating func refuse(_ record: Intake.ReadRecord, _ row: RefusedRow) {
+        if row.recordedWattHours != nil {
+            report.refuse(record, row)
+        } else if record.kind == .aggregate, ReadImport.deadEnds.contains(row.code) {
+            blocked.append((record, row))
+        } else if inferred.contains(record.place), row.code == .windowsOverlap {
+            overlapped.append(record)
+        } else {
+            report.refuse(record, row)
+        }
+    }
+
+    /// The records that the ledger would accept now; the others are reported.
+    private mutating func withoutRefused(
+        _ records: [Intake.ReadRecord]
+    ) async throws -> [Intake.ReadRecord] {
+        var records = records
+        while !records.isEmpty {
+            let (whole, _) = whole(records)
+            let refusals = try await signer.client.refusedRows(
+                try rows(whole), account: signer.account, isDeferred: plan.isDeferred)
+            if refusals.isEmpty { break }
+            let refused = try refusals.map { (record: try $0.item(in: whole).record, refusal: $0) }
+            let repeated = refused.compactMap { record, refusal in
+                let code = refusal.refusalCode
+                // Under a lower yield that is said of a recorded payment before its overlap is.
+                let isOldPayment =
+                    recorded.payments != nil && code == .aboveDerived
+                return ReadImport.repetitions.contains(code) || isOldPayment ? record : nil
+            }
+            // That a device is attested is said before anything of its rows, recorded or not.
+            let attested = refused.filter { $0.refusal.refusalCode == .deviceAssigned }.map(
+                \.record)
+            let matches = try await recorded.find(repeated + attested)
+            let empty = repeated.filter { record in
+                guard let match = matches[record.place], !match.isSame else { return false }
+                return match.read?.row.energy == .zero && replaced.insert(record.place).inserted
+            }
+            let (done, freed) = try await replaceEmpty(by: empty)
+            let windows = try await recorded.windows(
+                at: repeated.filter { $0.kind == .aggregate && matches[$0.place]?.isSame != true })
+            let watched = Set(attested.map(\.externalID))
+            for (record, refusal) in refused
+            where !freed.contains(record.place) && !done.contains(record.place) {
+                let match = matches[record.place]
+                if refusal.refusalCode == .deviceAssigned {
+                    assignments[record.externalID] = refusal.detail
+                    takeAttested(record, match)
+                } else if let match, match.isSame {
+                    report.recognise(record, match)
+                } else if refusal.refusalCode == .aboveExpected {
+                    exceptional.append(record)
+                } else if refusal.refusalCode == .startMissing, watched.contains(record.externalID)
+                {
+                    // It goes on from a row that only evidence can bring.
+                    evidence.append(record)
+                } else {
+                    refuse(
+                        record,
+                        RefusedRow(record, refusal, insteadOf: match, at: windows[record.place]))
+                }
+            }
+            let places = Set(refused.map(\.record.place)).subtracting(freed)
+            records.removeAll { places.contains($0.place) }
+        }
+        return records
+    }
+
+    // MARK: Whole watt-hours
+
+    /// Learns the fractions that earlier attempts with these devices have left.
+    func settleFractions(of records: some Sequence<Intake.ReadRecord>) async throws {
+        try await carryFile?.settle(
+            Set(records.compactMap { recorded.known($0.externalID) }), signer.client)
+    }
+
+    /// The records in whole watt-hours, and what their devices have left over after them.
+    func whole(
+        _ records: [Intake.ReadRecord]
+    ) -> (reads: [WholeRead], carries: [DeviceID: FractionCarry]) {
+        let known = records.compactMap { record in
+            recorded.known(record.externalID).map { (id: record.externalID, device: $0) }
+        }
+        var carries: [ExternalID: FractionCarry] = [:]
+        for (one, carry) in zip(known, carryFile?.carries(of: known.map(\.device)) ?? []) {
+            if let carry { carries[one.id] = carry }
+        }
+        let (reads, after) = WholeRead.reads(of: records, carries: carries)
+        var changed: [DeviceID: FractionCarry] = [:]
+        for (id, carry) in after {
+            if let device = recorded.known(id) { changed[device] = carry }
+        }
+        return (recorded.groupedByPage(reads), changed)
+    }
+
+    func rows(_ reads: [WholeRead]) throws -> [ReadRow] {
+        try reads.map { read in
+            guard let device = recorded.known(read.record.externalID) else {
+                throw ClientFailure.failed("unknown meter \(read.record.externalID)")
+            }
+            return ReadRow(
+                device: device, start: read.record.start ?? Timestamp(0), end: read.record.end,
+                energy: read.wattHours, kind: read.record.kind)
+        }
+    }
+}

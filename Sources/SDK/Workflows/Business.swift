@@ -1,0 +1,261 @@
+package import Client
+import Foundation
+package import Ledger
+package import LedgerSchema
+package import Localization
+package import Primitives
+import SwiftProtobuf
+package import Wire
+
+/// Carries out procedures for an account: sales, project pages, cases and oversight.
+///
+/// Some take several transactions. Each leaves a state from which the missing step can be seen and
+/// repeated.
+package struct Business: Sendable {
+    /// The result of a procedure.
+    package struct Outcome: Sendable {
+        /// The document or the entry that it made.
+        package let number: LogIndex
+        package let message: Phrase
+    }
+
+    package let signer: Signer
+    package let documents: DocumentClient
+    /// Returns the devices of a project page. A portal replaces it, to save a request.
+    package var devicesOfPage: @Sendable (LogIndex) async throws -> DeviceRanges?
+    let channel: ProtoChannel
+    let preparePhoto: @Sendable (DocumentFile) async throws -> DocumentFile
+
+    package init(
+        _ signer: Signer, channel: ProtoChannel,
+        preparePhoto: @escaping @Sendable (DocumentFile) async throws -> DocumentFile
+    ) {
+        (self.signer, self.channel, self.preparePhoto) = (signer, channel, preparePhoto)
+        documents = DocumentClient(signer.client, key: signer.keys[0])
+        devicesOfPage = { [client = signer.client] number in
+            try await client.find(.page(number)).map { DeviceRanges(kept: $0.devices) }
+        }
+    }
+
+    package var account: AccountID { signer.account }
+    package var client: NodeClient { signer.client }
+    var now: Timestamp { client.clock.now }
+
+    /// - Parameter text: nil for a field that was not sent; empty for one that was cleared.
+    /// - Throws: ``InvalidRequest`` before anything is signed, ``UnreadableDocument``.
+    package func perform(
+        _ procedure: Procedure, _ text: @escaping RequestText, files: [DocumentFile] = []
+    ) async throws -> Outcome {
+        let result = try await ProposalLog.collect { try await carryOut(procedure, text, files) }
+        guard !result.proposals.isEmpty else { return result.value }
+        return Outcome(
+            number: result.value.number,
+            message: Phrase(sentences: result.proposals.map { $0.phrase(at: now) }))
+    }
+
+    private func carryOut(
+        _ procedure: Procedure, _ text: @escaping RequestText, _ files: [DocumentFile]
+    ) async throws -> Outcome {
+        var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
+        if procedure != .publish {
+            _ = try await input.invalid.attempt(.files) { try DocumentFile.check(files) }
+        }
+        return switch procedure {
+        case .request: try await request(&input)
+        case .counter: try await counter(&input)
+        case .agree: try await agree(&input)
+        case .accept: try await accept(&input, files)
+        case .invoice: try await invoice(&input, files)
+        case .credit: try await credit(&input, files)
+        case .receipt: try await receipt(&input)
+        case .refund: try await refund(&input)
+        case .paid: try await settle(.paid, &input)
+        case .deliver: try await settle(.deliver, &input)
+        case .cancel: try await settle(.cancel, &input)
+        case .message: try await message(&input, files)
+        case .dispute: try await dispute(&input, files)
+        case .release: try await release(&input)
+        case .publish: try await publish(text, files)
+        case .send: try await send(&input, files)
+        case .withdraw: try await withdraw(header(input.subject(.document)))
+        case .approve: try await approve(&input)
+        case .reject: try await reject(&input)
+        case .suspend, .reinstate: try await suspend(&input, lifts: procedure == .reinstate)
+        case .recover, .veto: try await recover(&input, cancels: procedure == .veto)
+        case .openRecall: try await openRecall(&input, files)
+        case .confirmRecall: try await confirmRecall(&input)
+        case .appeal: try await appeal(&input, files)
+        case .uphold: try await decideRecall(.uphold, &input)
+        case .dismiss: try await decideRecall(.dismiss, &input)
+        case .replace: try await replaceRecalled(&input)
+        case .drawSample: try await drawSample(&input)
+        case .recordVisit: try await recordVisit(&input, files)
+        case .publishInspection: try await publishInspection(&input)
+        }
+    }
+
+    /// The consequences that a user should read before a procedure is signed; nil if it has none
+    /// beyond its name.
+    package func consequences(of procedure: Procedure, _ text: @escaping RequestText) async throws
+        -> Phrase?
+    {
+        var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
+        return switch procedure {
+        case .confirmRecall: try await consequences(ofConfirming: recallCase(&input))
+        case .approve: try await consequences(ofApproving: &input)
+        case .publishInspection: try await ownInspection(&input).consequencesOfPublishing()
+        case .reject: try await consequences(ofRejecting: &input)
+        default: nil
+        }
+    }
+
+    // MARK: Writing
+
+    @discardableResult
+    func submit(_ action: AnyAction) async throws -> LogIndex {
+        try await signer.submit(action, channel: channel).index
+    }
+
+    /// Uploads a document, and returns the action that commits to it.
+    func upload(
+        _ kind: ProtoDocumentKind, _ fields: [String: String], files: [DocumentFile] = [],
+        to readers: [AccountID] = [], in thread: LogIndex? = nil, replacing old: LogIndex? = nil
+    ) async throws -> AnyAction {
+        let attachments: [Document.Attachment] = files.map {
+            .init(
+                name: $0.name, slot: $0.slot?.rawValue ?? "", size: $0.bytes.count,
+                hash: Digest.sha256($0.bytes))
+        }
+        guard
+            let document = Document(
+                kind, fields: fields, attachments: attachments, salt: UInt8.salt)
+        else {
+            throw ClientFailure.refused(Phrase("The request is too large."))
+        }
+        let commitment: Digest = try await documents.upload(
+            document, files: files.map(\.bytes), as: account)
+        var action: ProtoCommitDocument = ProtoCommitDocument()
+        action.document = try Self.reference(to: old)
+        action.kind = kind
+        action.commitment = Data(commitment.bytes)
+        action.readers = Set(readers).subtracting([account]).map(\.rawValue).sorted()
+        action.thread = try Self.reference(to: thread)
+        return .commitDocument(action)
+    }
+
+    /// An action names a document by its number plus 1, so that 0 can stand for none.
+    private static func reference(to document: LogIndex?) throws -> UInt64 {
+        guard let document else { return 0 }
+        guard document.rawValue < .max else { throw UnreadableDocument(.unknown) }
+        return document.rawValue + 1
+    }
+
+    /// Starts a case, and returns its number.
+    package func openCase(
+        _ fields: [String: String], files: [DocumentFile] = [], to readers: [AccountID]
+    ) async throws -> LogIndex {
+        try await submit(upload(.case, fields, files: files, to: readers))
+    }
+
+    @discardableResult
+    func withdraw(_ header: V1.DocumentHeader) async throws -> Outcome {
+        try await submit(
+            .commitDocument(
+                .with { ($0.document, $0.kind) = (header.number.rawValue + 1, header.kind) }))
+        return Outcome(
+            number: header.number,
+            message: header.kind.isBusinessRecord
+                ? Phrase("It is withdrawn.") : Phrase("This document was erased."))
+    }
+
+    // MARK: Reading
+
+    func header(_ number: LogIndex) async throws -> V1.DocumentHeader {
+        guard let header = try await client.find(.document(number)) else {
+            throw UnreadableDocument(.unknown)
+        }
+        return header
+    }
+
+    /// - Throws: ``UnreadableDocument`` unless it has its contents.
+    package func document(_ number: LogIndex) async throws -> OpenedDocument {
+        let opened: OpenedDocument = try await documents.open([header(number)])[0]
+        guard opened.status == .found else { throw UnreadableDocument(opened) }
+        return opened
+    }
+
+    package func file(_ hash: Digest?, of number: LogIndex) async throws -> DocumentFile {
+        let opened: OpenedDocument = try await document(number)
+        guard let file = opened.files.first(where: { $0.hash == hash }) else {
+            throw UnreadableDocument(.unknown)
+        }
+        return DocumentFile(
+            name: file.name, bytes: try await documents.file(file, of: opened.header))
+    }
+
+    /// The threads of up to 200 documents or sales, newest first.
+    package func threads(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
+        guard !numbers.isEmpty else { return [] }
+        let found: [V1.Thread] = try await client.all(.threads(numbers))
+        return Self.threads(found, try await documents.open(found.flatMap(\.documents)))
+    }
+
+    private static func threads(_ found: [V1.Thread], _ documents: [OpenedDocument])
+        -> [DocumentThread]
+    {
+        let opened: [LogIndex: [OpenedDocument]] = Dictionary(
+            grouping: documents, by: \.header.thread)
+        return found.compactMap { thread in
+            thread.documents.first.flatMap {
+                DocumentThread(opened[$0.thread] ?? [], sales: thread.sales)
+            }
+        }.sorted { $0.number > $1.number }
+    }
+
+    package func thread(_ number: LogIndex) async throws -> DocumentThread {
+        guard let thread = try await threads([number]).first else {
+            throw UnreadableDocument(.unknown)
+        }
+        guard thread.first.status != .forbidden,
+            thread.first.header.kind == .page || thread.parties.contains(account)
+        else { throw UnreadableDocument(.forbidden) }
+        return thread
+    }
+
+    /// Threads with only the documents that a list needs, newest first. Anybody can start a thread
+    /// with this account and fill it.
+    func outlines(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
+        var found: [V1.Thread] = []
+        for batch in numbers.batched(upTo: V1.pageLimit) {
+            found += try await client.all(.threads(Array(batch)))
+        }
+        var opened: [OpenedDocument] = try await documents.open(
+            found.flatMap { $0.essentials(for: account) })
+        // A forward sale's accepted request is known only from the seller's message.
+        let accepted: Set<LogIndex> = Set(
+            opened.filter { $0.type == .accepted }.compactMap(\.refers)
+        )
+        .subtracting(opened.map(\.header.number))
+        opened += try await documents.open(
+            found.flatMap(\.documents).filter { accepted.contains($0.number) })
+        return Self.threads(found, opened.sorted { $0.header.number < $1.header.number })
+    }
+
+    /// One page of the account's threads of a kind as ``outlines(_:)``, newest first.
+    package func threads(
+        of kind: ProtoDocumentKind, after cursor: String?, limit: Int = V1.pageLimit
+    ) async throws -> (threads: [DocumentThread], next: String?) {
+        let page = try await client.page(
+            .documents(party: account, starts: kind), after: cursor, limit: limit)
+        return (try await readableOutlines(page.items.map(\.number)), page.next)
+    }
+
+    /// - Throws: ``UnreadableDocument`` if the key may not read one of the threads.
+    package func readableOutlines(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
+        let found: [DocumentThread] = try await outlines(numbers)
+        guard !found.contains(where: { $0.first.status == .forbidden }) else {
+            throw UnreadableDocument(.forbidden)
+        }
+        return found
+    }
+}

@@ -1,0 +1,115 @@
+import Client
+import Ledger
+package import LedgerSchema
+import Localization
+package import Primitives
+import Wire
+
+/// The certificates that a request is about.
+package enum CertificateSelection: Equatable, Sendable {
+    case ranges([DRECRange])
+    /// Available kWh of an origin, the oldest vintage first.
+    case amount(UInt64, EnergyOrigin)
+
+    package var kilowattHours: UInt64 {
+        switch self {
+        case .ranges(let ranges): ranges.kilowattHours
+        case .amount(let count, _): count
+        }
+    }
+
+    var field: RequestField {
+        if case .ranges = self { .ranges } else { .amount }
+    }
+}
+
+/// The exact certificates of a preview.
+package struct SelectedCertificates: Sendable {
+    /// In the order that the ledger requires.
+    package let ranges: [DRECRange]
+    /// The same ranges in the same order, divided among transactions.
+    package let portions: [[DRECRange]]
+    /// The countries of generation.
+    package let countries: [CountryCode]
+
+    package var kilowattHours: UInt64 { ranges.kilowattHours }
+    package var vintages: [UInt32] { Set(ranges.map(\.series.vintage)).sorted() }
+}
+
+extension [DRECRange] {
+    package var kilowattHours: UInt64 { reduce(0) { $0 &+ $1.count } }
+}
+
+extension RequestReader {
+    /// Ranges take precedence, so that a confirmation signs exactly what its preview showed.
+    mutating func selection() -> CertificateSelection? {
+        guard text(.ranges) != nil else {
+            let origin = origin()
+            return wholeNumber(.amount).map { .amount($0, origin) }
+        }
+        return required(.ranges, Phrase("Enter certificates such as EAC104-2026-1..2.")) { text in
+            let ranges = text.split(separator: " ").map { DRECRange($0) }
+            return ranges.contains(nil) ? nil : .ranges(ranges.compactMap(\.self))
+        }
+    }
+}
+
+extension Trading {
+    /// - Parameters:
+    ///   - preferred: narrower origins, of which the first with enough certificates is taken.
+    ///   - allowsFaults: whether named ranges may be frozen or doubted. An amount never is.
+    func select(
+        _ selection: CertificateSelection, preferring preferred: [EnergyOrigin] = [],
+        allowsFaults: Bool = false
+    ) async throws -> SelectedCertificates {
+        let ranges: [DRECRange]
+        switch selection {
+        case .ranges(let named):
+            if !allowsFaults { try await client.requireUsable(named) }
+            ranges = named.sorted()
+        case .amount(let count, let origin):
+            ranges = try await take(count, of: origin, preferring: preferred)
+        }
+        let countries = try await client.countries(of: ranges.map(\.series.project))
+        return SelectedCertificates(
+            ranges: ranges, portions: try await portions(of: ranges),
+            countries: Set(countries.values).sorted { $0.description < $1.description })
+    }
+
+    /// The ledger checks a single transaction by itself. Several are checked here first, so that a
+    /// mistake in the last one does not leave the work half done.
+    private func portions(of ranges: [DRECRange]) async throws -> [[DRECRange]] {
+        let isShort: Bool = ranges.count <= LedgerLimits.rangesPerAction
+        let lotLimit: Int = LedgerLimits.lotsConsumedPerTransaction
+        if isShort, ranges.kilowattHours <= lotLimit { return [ranges] }
+        let lots: [(part: DRECRange, lot: V1.HeldLot)] = try await client.lots(in: ranges)
+        if isShort, lots.count <= lotLimit { return [ranges] }
+        let movable: [DRECRange] = lots.filter {
+            $0.lot.owner == account && [.active, .registryLocked].contains($0.lot.status)
+        }.map(\.part)
+        if let missing = ranges.merged.subtracting(movable.merged).first {
+            throw ClientFailure.refused(
+                Phrase("The account cannot move {range}.", ["range": missing.description]))
+        }
+        guard movable.kilowattHours == ranges.kilowattHours else {
+            throw ClientFailure.refused(Phrase("Some certificates are named twice."))
+        }
+        return Holdings.portions(of: movable)
+    }
+
+    private func take(
+        _ count: UInt64, of origin: EnergyOrigin, preferring preferred: [EnergyOrigin] = []
+    ) async throws -> [DRECRange] {
+        for narrower in preferred {
+            do { return try await take(count, of: narrower) } catch ClientFailure.refused {
+                continue
+            }
+        }
+        guard !origin.needsSearch else {
+            return try await Holdings.matching(origin, of: account, count, client)
+        }
+        return try await Holdings(
+            of: account, vintage: origin.vintage, country: origin.country, client
+        ).take(count)
+    }
+}

@@ -1,0 +1,154 @@
+package import Claims
+import Client
+import Intake
+import Ledger
+import LedgerSchema
+package import Localization
+package import Primitives
+
+/// A buyer's choices for a claim.
+package struct ClaimRequest: Codable, Sendable {
+    package let beneficiary: String
+    package let period: Range<Int>
+    package var policy: ClaimPolicy
+
+    package init(beneficiary: String, period: Period, policy: ClaimPolicy, at now: Timestamp)
+        throws(InvalidRequest)
+    {
+        let (start, end): (Int, Int) = (Int(period.start.rawValue), Int(period.end.rawValue))
+        var invalid: InvalidRequest = InvalidRequest()
+        invalid.problems[.beneficiary] = LedgerText.problem(
+            beneficiary, limit: LedgerLimits.nameBytes)
+        if period.start > now {
+            invalid.problems[.period] = Phrase("That period is in the future.")
+        } else if !ClaimLimits.times.contains(start)
+            || !(1...ClaimLimits.days).contains((end - start) / Seconds.day)
+            || !start.isMultiple(of: Seconds.day) || !end.isMultiple(of: Seconds.day)
+        {
+            invalid.problems[.period] = Phrase(
+                "A claim covers 1 to 550 whole days, from the year 2000 on.")
+        }
+        try invalid.check()
+        (self.beneficiary, self.period, self.policy) = (beneficiary, start..<end, policy)
+    }
+
+    /// The calendar year that contains the whole period; nil if none does.
+    package var year: Int? {
+        let years: [Int] = [period.lowerBound, period.upperBound - 1].map {
+            CivilDay(Timestamp(UInt64(clamping: $0))).year
+        }
+        return years[0] == years[1] ? years[0] : nil
+    }
+
+    func isSubject(of claim: EnergyClaim) -> Bool {
+        claim.beneficiary.isIdentical(to: beneficiary) && claim.start..<claim.end == period
+    }
+
+    /// The claim on a file's consumption, without its salt, and remarks on how the file was read.
+    ///
+    /// - Parameters:
+    ///   - zone: of the period's days; nil takes each site's from its rows.
+    ///   - earlier: sites that stay in the claim, unless the file has one of the same name.
+    func claim(on file: ConsumptionFile, in zone: Zone?, keeping earlier: [ConsumptionSite]) throws
+        -> (
+            claim: EnergyClaim, notes: [Phrase]
+        )
+    {
+        var outside: Int = 0
+        let sites: [ConsumptionSite] = try file.sites.map { source in
+            let rows: [ConsumptionSite.Row] = source.rows.map {
+                .init(
+                    Int($0.start.rawValue)..<Int($0.end.rawValue), wattHours: Int($0.wattHours),
+                    other: Int($0.otherWattHours))
+            }
+            let local: Range<Int> = try localPeriod(of: rows, in: zone)
+            var site: ConsumptionSite = ConsumptionSite(
+                name: source.name, country: "\(source.country)", period: local,
+                rows: rows.alignedToMonths(of: period, offset: period.lowerBound - local.lowerBound)
+            )
+            (site.average, site.residual) = (
+                source.average.map(Int.init), source.residual.map(Int.init)
+            )
+            outside +=
+                rows.reduce(0) { $0 + $1.wattHours } - site.rows.reduce(0) { $0 + $1.wattHours }
+            return site
+        }
+        guard sites.contains(where: { !$0.rows.isEmpty }) else {
+            let first: Timestamp = file.sites.compactMap(\.rows.first?.start).min() ?? Timestamp(0)
+            throw ClientFailure.refused(
+                Phrase(
+                    "The file has no consumption in this period. It starts on {day}.",
+                    ["day": CivilDay(first)]))
+        }
+        let claim: EnergyClaim = EnergyClaim(
+            beneficiary: beneficiary, period: period, policy: policy,
+            sites: earlier.updated(by: sites))
+        if let site = claim.siteWithOtherHours {
+            throw ClientFailure.refused(
+                Phrase(
+                    """
+                    The hours of {site} start at another minute than those of its market. Check \
+                    the time zones, or give its consumption by day.
+                    """,
+                    ["site": PhraseValue.user(site.name)]))
+        }
+        let cut: Phrase = Phrase(
+            """
+            {amount} kWh of the file are outside the period and left out. Rows that cross its \
+            ends are shared by time.
+            """,
+            ["amount": outside.asKilowattHours])
+        return (claim, file.notes + (outside > 0 ? [cut] : []))
+    }
+
+    private func localPeriod(of rows: [ConsumptionSite.Row], in zone: Zone?) throws -> Range<Int> {
+        /// The offset of the clock that shows midnight at this time.
+        func offset(_ time: Int) -> Int {
+            13 * Seconds.hour - (time + 13 * Seconds.hour) % Seconds.day
+        }
+        func midnight(_ day: Int, _ zone: Zone) throws -> Int {
+            Int(try zone.moment(of: String(day.timestamp.description.prefix(10))).rawValue)
+        }
+        let (first, last): (Int, Int) = (
+            rows.first?.time.lowerBound ?? 0, rows.last?.time.upperBound ?? 0
+        )
+        var (start, end): (Int, Int) = (period.lowerBound, period.upperBound)
+        if let zone {
+            (start, end) = (try midnight(start, zone), try midnight(end, zone))
+        } else if abs(offset(first) - offset(last)) <= Seconds.hour
+            || (1...Seconds.zone).contains(start - first)
+        {
+            // Summer time can differ at the two ends, but not after a whole year.
+            let hasOwnEnd: Bool =
+                period.count < 365 * Seconds.day && abs(end - offset(first) - last) <= Seconds.hour
+            (start, end) = (start - offset(first), hasOwnEnd ? last : end - offset(first))
+        }
+        // The slots are the file's own hours, also if they start at half past.
+        let phase: Int =
+            rows.first { $0.time.count == Seconds.hour }.map {
+                (($0.time.lowerBound - start) % Seconds.hour + Seconds.hour) % Seconds.hour
+            } ?? 0
+        return start + phase..<end + phase
+    }
+}
+
+extension ConsumptionSite {
+    /// Companies use one name, such as "Head office", in several countries.
+    var identity: String { "\(country) \(name.lowercased())" }
+}
+
+extension [ConsumptionSite] {
+    /// Each site once, in the order of its first site, so that adding a file again changes nothing.
+    fileprivate func updated(by new: [ConsumptionSite]) -> [ConsumptionSite] {
+        guard !isEmpty else { return new }
+        var latest: [String: ConsumptionSite] = Dictionary(
+            (new + self).map { ($0.identity, $0) }, uniquingKeysWith: { first, _ in first }
+        )
+        return (self + new).compactMap { latest.removeValue(forKey: $0.identity) }
+    }
+}
+
+extension Int {
+    /// These Wh in kWh.
+    package var asKilowattHours: PhraseValue { .number(UInt64(self).thousandth) }
+}

@@ -1,0 +1,83 @@
+import Client
+package import LedgerSchema
+import Localization
+package import Primitives
+
+/// A redemption or transfer of a share of an account's certificates, repeated each month.
+package struct MonthlyOrder: Equatable, Sendable {
+    /// The use of the certificates.
+    package enum Destination: Equatable, Sendable {
+        case redeem(Claim)
+        case transfer(Recipient)
+    }
+
+    package fileprivate(set) var destination: Destination
+    /// The share of the available certificates of the origin, up to 100.
+    package let percent: UInt64
+    /// In kWh a month.
+    package let maximum: UInt64?
+    package let origin: EnergyOrigin
+
+    package init(
+        _ destination: Destination, percent: UInt64, maximum: UInt64?, origin: EnergyOrigin
+    ) {
+        self.destination = destination
+        self.percent = min(percent, 100)
+        self.maximum = maximum
+        self.origin = origin
+    }
+
+    package init(redeems: Bool, parsing text: @escaping RequestText) throws(InvalidRequest) {
+        var reader = RequestReader(text)
+        let percent = reader.optional(.share, Phrase("Choose one.")) { UInt64(decimal: $0) }
+        let maximum = text(.amount) == nil ? nil : reader.wholeNumber(.amount)
+        let origin = reader.origin()
+        let destination: Destination? =
+            redeems
+            ? reader.claim().map { .redeem($0) } : .transfer(Recipient(text(.recipient) ?? ""))
+        if redeems, text(.recipient) != nil {
+            reader.invalid.problems[.recipient] = Phrase(
+                "Leave this empty to redeem them, or choose to transfer them.")
+        }
+        guard let destination else { throw reader.invalid }
+        try reader.invalid.check()
+        self.init(destination, percent: percent ?? 100, maximum: maximum, origin: origin)
+    }
+
+    /// The kWh that a run takes of the result of ``Trading/lots(for:)``.
+    package func amount(of lots: [DRECRange]) -> UInt64 {
+        min(lots.kilowattHours * percent / 100, maximum ?? .max)
+    }
+}
+
+extension Trading {
+    /// Replaces a recipient's name by its id, which cannot become ambiguous later.
+    package func checked(_ order: MonthlyOrder) async throws -> MonthlyOrder {
+        guard case .transfer(let recipient) = order.destination else { return order }
+        var (order, invalid) = (order, InvalidRequest())
+        let found = try await invalid.attempt(.recipient) { try await resolve(recipient) }
+        guard let found else { throw invalid }
+        order.destination = .transfer(.account(found.id))
+        return order
+    }
+
+    /// All available certificates of the order's origin.
+    package func lots(for order: MonthlyOrder) async throws -> [DRECRange] {
+        try await Holdings.all(of: order.origin, of: account, client)
+    }
+
+    /// One transaction of a run, checked like a single redemption or transfer.
+    ///
+    /// - Parameter ranges: a result of ``Client/Holdings/portion(of:upTo:)``.
+    package func action(
+        of order: MonthlyOrder, moving ranges: [DRECRange], for month: CivilMonth
+    ) async throws -> AnyAction {
+        switch order.destination {
+        case .redeem(let claim):
+            try await preview(RedemptionRequest(.ranges(ranges), claim, period: Period(month)))
+                .actions[0]
+        case .transfer(let recipient):
+            try await preview(TransferRequest(.ranges(ranges), to: recipient)).actions[0]
+        }
+    }
+}

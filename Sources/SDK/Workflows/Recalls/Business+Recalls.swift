@@ -1,0 +1,190 @@
+import Client
+import Foundation
+import Ledger
+import LedgerSchema
+import Localization
+import Primitives
+import Wire
+
+/// Decisions on recalls. Each takes the step for every recall of the case that still lacks it, so
+/// an interrupted one can be repeated.
+extension Business {
+    /// More holders than this are summed up in a confirmation.
+    private static let holdersNamed: Int = 20
+
+    func recallCase(_ input: inout RequestReader) async throws -> RecallCase {
+        let number: LogIndex = try input.subject(.recall)
+        guard let found = try await RecallCase.load(number, client) else {
+            throw InvalidRequest([.recall: Phrase("There is no such recall.")])
+        }
+        return found
+    }
+
+    private func refusal(of recall: RecallCase) -> ClientFailure {
+        .refused(
+            FailureReason(
+                .recallInvalid,
+                Phrase("Its status: {status}.", ["status": recall.pending.status.phrase])))
+    }
+
+    // MARK: Confirming
+
+    /// Names whose certificates a confirmation freezes, and how many.
+    func consequences(ofConfirming recall: RecallCase) async throws -> Phrase {
+        try await requireConfirmable(recall)
+        let holders: [V1.RecallHolder] = try await recall.holders(client)
+        let named: ArraySlice<V1.RecallHolder> = holders.prefix(Self.holdersNamed)
+        let accounts: [AccountID: V1.Account] = try await client.accounts(named.map(\.account))
+        var shares: [Phrase] = named.map { holder in
+            Phrase(
+                "{amount} kWh of {name} ({id})",
+                [
+                    "amount": holder.kilowattHours, "id": holder.account.description,
+                    "name": PhraseValue.user(accounts[holder.account]?.name ?? ""),
+                ])
+        }
+        let others: ArraySlice<V1.RecallHolder> = holders.dropFirst(Self.holdersNamed)
+        if !others.isEmpty {
+            shares.append(
+                Phrase(
+                    "{amount} kWh of {count} other holder",
+                    plural: "{amount} kWh of {count} other holders", count: others.count,
+                    ["amount": others.reduce(0) { $0 + $1.kilowattHours }]))
+        }
+        let owed: UInt64 = holders.filter { $0.account != recall.first.producer }
+            .reduce(0) { $0 + $1.kilowattHours }
+        let effect: Phrase = Phrase(
+            """
+            This freezes {shares}. The producer will owe {owed} kWh. Only the initiative can \
+            undo it.
+            """, ["shares": PhraseValue.list(shares.map(\.phraseValue)), "owed": owed])
+        let reasons: V1.DocumentHeader = try await header(recall.first.document)
+        guard !([reasons.author] + reasons.readers).contains(account) else { return effect }
+        let warning: Phrase = Phrase(
+            """
+            The reasons were not sent to you. Confirm only if you have checked the devices \
+            yourself.
+            """
+        )
+        return Phrase(sentences: [effect, warning])
+    }
+
+    /// The second reviewer's own node computes the D-RECs again, instead of trusting the first.
+    private func requireConfirmable(_ recall: RecallCase) async throws {
+        guard !recall.unconfirmed.isEmpty else { throw refusal(of: recall) }
+        let open: [V1.Recall] = recall.recalls.filter { $0.status == .open }
+        guard !open.isEmpty else { return }
+        guard recall.first.opener != account else {
+            throw ClientFailure.refused(
+                Phrase("You opened this recall, so another reviewer must confirm it."))
+        }
+        let computed: [DRECRange] = try await client.get(.recallPlan(recall.readings)).ranges
+        let others: [DRECRange] = open.flatMap(\.ranges).merged.subtracting(computed)
+        // Two recalls can share a pooled D-REC. The ledger skips it once the other has frozen it.
+        let frozen: [DRECRange] = try await client.faults(in: others).filter(\.isRecalled).map(
+            \.range)
+        if let wrong = others.subtracting(frozen.merged).first {
+            throw ClientFailure.refused(
+                Phrase(
+                    """
+                    The recall names {range}, which does not follow from its devices and days. \
+                    It has to be opened again.
+                    """, ["range": wrong.description]))
+        }
+    }
+
+    func confirmRecall(_ input: inout RequestReader) async throws -> Outcome {
+        let recall: RecallCase = try await recallCase(&input)
+        let note: String = input.words(.note)
+        let isConfirmed: Bool = input.flag(.confirmed) ?? false
+        try input.invalid.check()
+        guard isConfirmed else {
+            throw InvalidRequest([.confirmed: try await consequences(ofConfirming: recall)])
+        }
+        try await requireConfirmable(recall)
+        let reason: AnyAction? = try await reason(note, about: recall)
+        for one in recall.unconfirmed {
+            repeat {
+                try await submit(.recall(ProtoRecall(.confirm, of: one)))
+            } while try await !client.get(.recall(one.entry)).complete
+        }
+        if let reason { try await submit(reason) }
+        let owed: UInt64 = try await recallCase(&input).owed
+        return Outcome(
+            number: recall.number,
+            message: Phrase(
+                """
+                The recall is confirmed, and its certificates are frozen. The producer owes \
+                {owed} kWh.
+                """,
+                ["owed": owed]))
+    }
+
+    /// A reply in the recall's case, or a new case if this account cannot write there; nil without
+    /// a note.
+    private func reason(_ note: String, _ files: [DocumentFile] = [], about recall: RecallCase)
+        async throws -> AnyAction?
+    {
+        guard !note.isEmpty else { return nil }
+        let first: V1.DocumentHeader = try await header(recall.first.document)
+        if first.author == account || first.readers.contains(account) {
+            return try await reply(["note": note], files, to: first.number)
+        }
+        let number: String = recall.number.urlText
+        let subject: Phrase = Phrase("Recall {number}", ["number": number])
+        return try await upload(
+            .case, ["subject": subject.localized, "note": note, "recall": number], files: files,
+            to: [.initiative, recall.first.opener, recall.first.producer])
+    }
+
+    // MARK: Appeals
+
+    func appeal(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
+        let recall: RecallCase = try await recallCase(&input)
+        let note: String = input.words(.note, isRequired: true)
+        try input.invalid.check()
+        let confirmed: [V1.Recall] = recall.recalls.filter { $0.status == .confirmed }
+        guard !confirmed.isEmpty else { throw refusal(of: recall) }
+        var actions: [ProtoRecall] = []
+        for one in confirmed {
+            var action: ProtoRecall = ProtoRecall(.appeal, of: one)
+            if account != one.producer {
+                let own: V1.RecallHolder? = try await client.get(.holders(ofRecall: one.entry))
+                    .holders.first { $0.account == account }
+                guard let range = own?.ranges.first else { continue }
+                action.ranges = [ProtoRange(range)]
+            }
+            actions.append(action)
+        }
+        guard !actions.isEmpty else {
+            throw ClientFailure.refused(Phrase("Only the producer or a holder can appeal."))
+        }
+        let reason: AnyAction? = try await reason(note, files, about: recall)
+        for action in actions { try await submit(.recall(action)) }
+        if let reason { try await submit(reason) }
+        return Outcome(
+            number: recall.number,
+            message: Phrase(
+                "The appeal is sent. The recall lapses unless the initiative upholds it in 60 days."
+            ))
+    }
+
+    /// Upholds or dismisses a recall.
+    func decideRecall(_ step: ProtoRecallStep, _ input: inout RequestReader) async throws -> Outcome
+    {
+        let recall: RecallCase = try await recallCase(&input)
+        let note: String = input.words(.note)
+        try input.invalid.check()
+        let due: [V1.Recall] = recall.recalls.filter {
+            step == .uphold ? $0.status == .appealed : $0.status == .open || $0.status.isContestable
+        }
+        guard !due.isEmpty else { throw refusal(of: recall) }
+        let reason: AnyAction? = try await reason(note, about: recall)
+        for one in due { try await submit(.recall(ProtoRecall(step, of: one))) }
+        if let reason { try await submit(reason) }
+        return Outcome(
+            number: recall.number,
+            message: step == .uphold
+                ? Phrase("The recall is final.") : Phrase("The recall is dismissed."))
+    }
+}

@@ -1,0 +1,75 @@
+import Client
+package import LedgerSchema
+import Localization
+package import Primitives
+import SwiftProtobuf
+import Wire
+
+/// An owner's request that a registry issue certificates for whole MWh.
+package struct RegistryRequest: Equatable, Sendable {
+    package let range: DRECRange
+    package let programme: UInt64
+
+    package init(_ range: DRECRange, programme: UInt64) {
+        self.range = range
+        self.programme = programme
+    }
+
+    package init(parsing text: @escaping RequestText) throws(InvalidRequest) {
+        var reader = RequestReader(text)
+        let range = reader.wholeCertificates()
+        let programme = reader.required(.programme, Phrase("Choose a programme.")) {
+            UInt64(decimal: $0)
+        }
+        guard let range, let programme else { throw reader.invalid }
+        self.init(range, programme: programme)
+    }
+
+    fileprivate func action() throws(InvalidRequest) -> AnyAction {
+        let eacs = try range.wholeCertificates()
+        return .requestCertificates(
+            .with {
+                ($0.project, $0.vintage) = (range.series.project.rawValue, range.series.vintage)
+                ($0.first, $0.last) = (eacs.lowerBound, eacs.upperBound)
+                $0.programme = programme
+            })
+    }
+}
+
+extension Trading {
+    package func action(for request: RegistryRequest) async throws -> AnyAction {
+        try await client.requireUsable([request.range])
+        return try request.action()
+    }
+
+    /// Requests for the whole MWh that are due: all, or those that a reservation has delivered.
+    ///
+    /// Requested certificates are no longer due, so a repeated run requests nothing twice.
+    package func dueRequests(of reservation: LogIndex? = nil, programme: UInt64) async throws -> [(
+        range: DRECRange, action: AnyAction
+    )] {
+        var projects: [ProjectID]?
+        if let reservation { projects = try await client.get(.reservation(reservation)).projects }
+        return try await DueCertificates(of: account, programme: programme, at: now, client).runs
+            .filter { projects?.contains($0.series.project) ?? true }
+            .compactMap { DRECRange(series: $0.series, eacs: $0.eacs) }
+            .map { ($0, try RegistryRequest($0, programme: programme).action()) }
+    }
+}
+
+private let notWhole = Phrase("Enter whole certificates, such as EAC104-2026-1..4.")
+
+extension DRECRange {
+    func wholeCertificates() throws(InvalidRequest) -> ClosedRange<UInt64> {
+        guard let eacs else { throw InvalidRequest([.ranges: notWhole]) }
+        return eacs
+    }
+}
+
+extension RequestReader {
+    mutating func wholeCertificates() -> DRECRange? {
+        required(.ranges, notWhole) { text in
+            DRECRange(text.filter { !$0.isWhitespace }).flatMap { $0.eacs == nil ? nil : $0 }
+        }
+    }
+}

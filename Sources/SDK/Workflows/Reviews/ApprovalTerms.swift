@@ -1,0 +1,75 @@
+import Client
+import Ledger
+import LedgerSchema
+import Primitives
+import Wire
+
+/// The terms that a reviewer states for an approval of devices.
+///
+/// A term that is not stated stays as the same reviewer set it before. Otherwise repeating an
+/// interrupted approval would end the check of a meter, or move the first day.
+struct ApprovalTerms {
+    /// The terms of the devices that share a transaction.
+    private struct Group: Hashable {
+        var firstDay: UInt64 = 0
+        var checksMeters: Bool = false
+    }
+
+    let firstDay: Timestamp?
+    let checksMeters: Bool?
+
+    init(_ input: inout RequestReader) {
+        firstDay = input.text(.from) == nil ? nil : input.day(.from)
+        checksMeters = input.flag(.meters)
+    }
+
+    /// At most so much of the devices' waiting energy lies on or after their first day.
+    func coveredWattHours(of devices: [V1.Device], by reviewer: AccountID, _ client: NodeClient)
+        async throws -> UInt64
+    {
+        let waiting: [V1.Device] = devices.filter { $0.waitingWattHours != nil }
+        let months: [DeviceID: [V1.DeviceMonth]] = try await client.latestMonths(
+            of: waiting.map(\.id))
+        return waiting.reduce(0) { sum, device in
+            let all: UInt64 = device.waitingWattHours ?? 0
+            let old: V1.Coverage? = device.review?.reviewer == reviewer ? device.coverage : nil
+            let first: CivilDay = CivilDay(firstDay ?? old?.firstDay ?? device.registered)
+            // The node sends only the latest months.
+            guard let known = months[device.id], let oldest = known.last,
+                oldest.month.start <= first.start
+            else { return sum + all }
+            let later: UInt64 = known.filter { $0.month.end > first.start }.reduce(0) {
+                sum, month in
+                let skipped: Int = month.month == CivilMonth(first.start) ? first.day - 1 : 0
+                return month.dayWattHours.dropFirst(skipped).reduce(sum, +)
+            }
+            return sum + min(all, later)
+        }
+    }
+
+    /// - Parameter devices: ascending.
+    func actions(like review: ProtoReviewDocument, for devices: [V1.Device], by reviewer: AccountID)
+        -> [ProtoReviewDocument]
+    {
+        let groups: [Group: [V1.Device]] = Dictionary(grouping: devices) { device in
+            let old: V1.Coverage? =
+                !review.revoke && device.review?.reviewer == reviewer ? device.coverage : nil
+            var group: Group = Group(checksMeters: checksMeters ?? (old?.meterChecked != nil))
+            if let firstDay {
+                group.firstDay = firstDay.rawValue
+            } else if let old, CivilDay(old.firstDay) != CivilDay(device.registered) {
+                group.firstDay = old.firstDay.rawValue
+            }
+            return group
+        }
+        return groups.sorted { $0.value[0].id < $1.value[0].id }.flatMap { group, devices in
+            devices.map(\.id).batched(upTo: LedgerLimits.devicesPerTransaction).map { batch in
+                var action: ProtoReviewDocument = review
+                action.firstDay = group.firstDay
+                action.checkedMeters = group.checksMeters
+                action.devices = DeviceRanges(batch).messages
+                return action
+            }
+        }
+    }
+}

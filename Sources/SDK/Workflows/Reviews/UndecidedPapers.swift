@@ -1,0 +1,97 @@
+import Client
+package import Ledger
+import LedgerSchema
+import Primitives
+import Wire
+
+/// The papers that await a reviewer, the oldest first, each with the devices that are not decided.
+struct UndecidedPapers {
+    /// Each has to be opened, and may name 10,000 devices.
+    private static let limit: Int = 20
+
+    private(set) var papers: [(document: OpenedDocument, devices: DeviceRanges?)] = []
+    /// The number of later papers, which are not loaded.
+    private(set) var more: Int = 0
+
+    init(of business: Business) async throws {
+        let account: AccountID = business.account
+        let headers: [V1.DocumentHeader] = try await business.client.all(
+            .documents(party: account, kind: .evidence))
+        let replies: [LogIndex: [V1.DocumentHeader]] = Dictionary(
+            grouping: headers.filter { $0.author == account }, by: \.thread)
+        let reviews: [LogIndex: [Review]] = try await Self.reviews(by: account, business.client)
+        // A revision of the papers reopens them.
+        func answers(to papers: V1.DocumentHeader) -> (
+            replies: [V1.DocumentHeader], reviews: [Review]
+        ) {
+            (
+                replies[papers.number, default: []].filter { $0.number > papers.entry },
+                reviews[papers.number, default: []].filter { $0.entry > papers.entry }
+            )
+        }
+        var untouched: [V1.DocumentHeader] = []
+        var begun: [(papers: V1.DocumentHeader, latest: LogIndex)] = []
+        for papers in headers.reversed()
+        where papers.thread == papers.number && papers.author != account && !papers.withdrawn {
+            let found: (replies: [V1.DocumentHeader], reviews: [Review]) = answers(to: papers)
+            if let latest = (found.reviews.map(\.entry) + found.replies.map(\.number)).max() {
+                begun.append((papers, latest))
+            } else {
+                untouched.append(papers)
+            }
+        }
+        more = max(untouched.count - Self.limit, 0)
+        // Only its contents tell whether a decision was about all devices, so the latest ones are
+        // read.
+        let recent: [V1.DocumentHeader] = begun.sorted { $0.latest > $1.latest }.prefix(Self.limit)
+            .map(\.papers)
+        let opened: [OpenedDocument] = try await business.documents.open(
+            untouched.prefix(Self.limit) + recent + recent.flatMap { answers(to: $0).replies })
+        for thread in Dictionary(grouping: opened, by: \.header.thread).values.compactMap({
+            DocumentThread($0)
+        }) {
+            let approvals: [Review] = answers(to: thread.first.header).reviews
+            let named: DeviceRanges? = DeviceRanges(thread.first.fields["devices"] ?? "")
+            let open: DeviceRanges? = named.map { named in
+                approvals.reduce(named.removing(thread.declinedDevices)) { $0.removing($1.devices) }
+            }
+            let isUntouched: Bool = approvals.isEmpty && thread.documents.count == 1
+            let isPartlyDecided: Bool = open != named && open?.count != 0
+            if isUntouched || isPartlyDecided { papers.append((thread.first, open)) }
+        }
+        papers.sort { $0.document.header.number < $1.document.header.number }
+    }
+
+    private struct Review {
+        let entry: LogIndex
+        let devices: DeviceRanges
+    }
+
+    /// By the number of their papers.
+    private static func reviews(by account: AccountID, _ client: NodeClient) async throws
+        -> [LogIndex: [Review]]
+    {
+        var reviews: [LogIndex: [Review]] = [:]
+        for entry in try await client.all(.transactions(account: account, action: .reviewDocument))
+        {
+            guard entry.account == account, case .reviewDocument(let review) = entry.action else {
+                continue
+            }
+            reviews[review.document, default: []].append(
+                Review(entry: entry.entry, devices: DeviceRanges(kept: review.devices)))
+        }
+        return reviews
+    }
+}
+
+extension DocumentThread {
+    /// The devices that a reviewer has declined since the papers were last revised.
+    package var declinedDevices: DeviceRanges {
+        let declines: [DeviceRanges] = documents.dropFirst()
+            .filter {
+                $0.header.author != first.header.author && $0.header.number > first.header.entry
+            }
+            .compactMap { DeviceRanges($0.fields["declined"] ?? "") }
+        return DeviceRanges(Set(declines.flatMap(\.devices)))
+    }
+}

@@ -1,0 +1,94 @@
+package import Client
+package import LedgerSchema
+package import Primitives
+
+/// One line of a seller's books. No later step changes it.
+package struct BookEntry: Sendable {
+    /// The raw values are published in JSON and CSV.
+    package enum Kind: String, Sendable {
+        case invoice, credit, deposit, payment, refund
+        /// The end of a sale credits its invoices.
+        case cancellation
+        /// A sale for EDM, which is invoiced and paid in one step.
+        case market
+
+        var countsAsInvoiced: Bool { [.invoice, .credit, .cancellation, .market].contains(self) }
+        var countsAsReceived: Bool { [.deposit, .payment, .refund, .market].contains(self) }
+    }
+
+    /// The part of an entry that belongs to one project.
+    struct Share: Sendable {
+        let project: String
+        var wattHours: Int128 = 0
+        /// Before tax, in minor units.
+        let net: Int128
+    }
+
+    package let kind: Kind
+    /// The seller's local day.
+    package let day: CivilDay
+    /// With tax. Negative for a credit, a cancellation and a refund.
+    package let total: Money
+    let shares: [Share]
+    /// Nil for an entry that follows from a step on the ledger.
+    package var document: OpenedDocument?
+    /// The seller's number of the invoice that it is about.
+    package var invoice: String = ""
+
+    package var net: Money { Money(shares.reduce(0) { $0 + $1.net }, total.currency) }
+    package var magnitude: Money { Money(abs(total.minor), total.currency) }
+
+    package var fields: [String: String] {
+        [
+            "date": day.text, "kind": kind.rawValue, "number": document?.fields["number"] ?? "",
+            "invoice": invoice, "net": net.decimal,
+            "tax": Money(total.minor - net.minor, total.currency).decimal, "total": total.decimal,
+            "bankDate": document?.bankDay?.text ?? "",
+            "document": document.map { "\($0.header.number.rawValue)" } ?? "",
+        ]
+    }
+}
+
+extension CivilDay {
+    /// `2027-01-31`
+    package var text: String { String(start.description.prefix(10)) }
+
+    init(_ time: Timestamp, utcOffset: Int) {
+        self.init(Timestamp(UInt64(clamping: Int(clamping: time.rawValue) + utcOffset)))
+    }
+}
+
+/// The fields of a seller's message that its books rest on.
+extension OpenedDocument {
+    private static let utcOffsets: ClosedRange<Int> = -14 * 3_600...14 * 3_600
+
+    /// The seconds by which the seller's clocks were ahead of UTC; nil from release 0.10.0.
+    var utcOffset: Int? {
+        fields["utcOffset"].flatMap { Int($0) }.flatMap { Self.utcOffsets.contains($0) ? $0 : nil }
+    }
+
+    /// With tax, in minor units.
+    var amount: Int128? {
+        fields["amount"].flatMap { UInt64(decimal: $0) }.flatMap { $0 > 0 ? Int128($0) : nil }
+    }
+
+    /// The author's local day.
+    package var day: CivilDay { CivilDay(header.time, utcOffset: utcOffset ?? 0) }
+
+    var bankDay: CivilDay? {
+        fields["day"].flatMap { Moment(argument: $0)?.timestamp }.map { CivilDay($0) }
+    }
+
+    /// Money counts on the bank's day, unless that month was closed when it was recorded.
+    var bookingDay: CivilDay {
+        guard let bankDay, bankDay <= day, CivilMonth(bankDay.start) == CivilMonth(day.start) else {
+            return day
+        }
+        return bankDay
+    }
+
+    /// Times have whole seconds, so a document also says whether its author saw the escrow closed.
+    func follows(closingAt time: Timestamp) -> Bool {
+        header.time > time || header.time == time && fields["closed"] == "yes"
+    }
+}

@@ -1,0 +1,272 @@
+import Client
+import Ledger
+import LedgerSchema
+import Localization
+package import Primitives
+import SwiftProtobuf
+import Wire
+
+/// The seller's answers, and the settlement.
+extension Business {
+    package func deal(_ number: LogIndex) async throws -> Deal {
+        guard let deal = Deal(try await thread(number), at: now) else {
+            throw UnreadableDocument(.unknown)
+        }
+        return deal
+    }
+
+    /// All of the account's purchases and sales, newest first.
+    package func deals() async throws -> [Deal] {
+        var (all, cursor): ([Deal], String?) = ([], nil)
+        repeat {
+            let page = try await threads(of: .request, after: cursor)
+            all += page.threads.compactMap { Deal($0, at: now) }
+            cursor = page.next
+        } while cursor != nil
+        return all
+    }
+
+    func deal(_ input: inout RequestReader, as party: KeyPath<Deal, AccountID>) async throws -> Deal
+    {
+        let deal: Deal = try await deal(input.subject(.sale))
+        guard deal[keyPath: party] == account else {
+            throw ClientFailure.refused(Phrase("This step is the other party’s."))
+        }
+        guard deal.request.status == .found else { throw UnreadableDocument(deal.request) }
+        return deal
+    }
+
+    /// Terms are accepted by their own number, so that newer ones cannot be slipped in.
+    ///
+    /// - Parameter isOnly: whether the caller can mean no others. The sale's number does then.
+    func requireNamed(
+        _ terms: OpenedDocument, in deal: Deal, isOnly: Bool, _ input: inout RequestReader
+    ) throws {
+        let named: LogIndex = try input.subject(.sale)
+        if named == terms.header.number || isOnly && named == deal.thread.number { return }
+        throw ClientFailure.refused(
+            Phrase("There are newer terms. Check them first."),
+            advice: "They are document \(terms.header.number.rawValue): give that number.")
+    }
+
+    /// Uploads a message to the other party.
+    func upload(
+        _ type: MessageType, _ fields: [String: String] = [:], about subject: OpenedDocument? = nil,
+        in deal: Deal, _ input: inout RequestReader, files: [DocumentFile] = []
+    ) async throws -> AnyAction {
+        var fields: [String: String] = fields
+        fields["type"] = type.rawValue
+        fields["refers"] = subject.map { "\($0.header.number.rawValue)" }
+        fields["note"] = input.words(.note, isRequired: type == .note)
+        try input.invalid.check()
+        if type.isDated { fields["utcOffset"] = "\(try await utcOffset())" }
+        if deal.stage == .paid { fields["marked"] = "yes" }
+        if deal.sale?.closed != nil { fields["closed"] = "yes" }
+        return try await upload(
+            .message, fields, files: files, to: [deal.buyer, deal.seller], in: deal.thread.number)
+    }
+
+    func message(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
+        let deal: Deal = try await deal(input.subject(.sale))
+        return Outcome(
+            number: try await submit(upload(.note, in: deal, &input, files: files)),
+            message: Phrase("The message is sent."))
+    }
+
+    func counter(_ input: inout RequestReader) async throws -> Outcome {
+        let deal: Deal = try await deal(&input, as: \.seller)
+        guard deal.isNegotiating || deal.stage == .expired, var terms = deal.terms else {
+            throw deal.wrongStage
+        }
+        let prices: [String] = input.parts(.price, count: terms.lines.count)
+        let amounts: [String] = input.parts(.kilowattHours, count: terms.lines.count)
+        var counts: [UInt64] = terms.lines.map(\.kilowattHours)
+        for (index, line) in terms.lines.enumerated() {
+            terms.lines[index].price =
+                input.price(in: terms.currency, part: prices[index]) ?? line.price
+            // A reservation's target cannot change.
+            let bounds: ClosedRange<UInt64> =
+                deal.isForward
+                ? counts[index]...counts[index] : 0...SaleTerms.kilowattHours.upperBound
+            counts[index] =
+                input.decimal(.kilowattHours, part: amounts[index], in: bounds) ?? counts[index]
+        }
+        terms = terms.with(kilowattHours: counts)
+        try input.invalid.check()
+        guard terms.total != nil else { throw InvalidRequest([.price: Phrase("Enter a number.")]) }
+        guard !terms.lines.isEmpty else {
+            throw InvalidRequest([.kilowattHours: Phrase("Enter a number above 0.")])
+        }
+        if !deal.isForward {
+            input.invalid.problems[.kilowattHours] = try await allocate(terms, of: account).obstacle
+        }
+        let offer: AnyAction = try await upload(
+            .counter, terms.withoutDevices.fields, about: deal.request, in: deal, &input)
+        return Outcome(
+            number: try await submit(offer),
+            message: Phrase(sentences: [Phrase("The counter-offer is sent."), terms.sentence]))
+    }
+
+    func accept(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
+        let deal: Deal = try await deal(&input, as: \.seller)
+        let state: ForwardState? = try await forwardState(of: deal)
+        // Energy that already goes to the buyer must be invoiced, whatever became of the request.
+        guard deal.isNegotiating || deal.stage == .agreed || state?.isDelivering == true,
+            let terms = deal.terms
+        else { throw deal.wrongStage }
+        try requireNamed(deal.request, in: deal, isOnly: deal.hasSellersTerms, &input)
+        guard terms.total != nil else {
+            throw ClientFailure.refused(
+                Phrase("The buyer asks for your price. Send a counter-offer."))
+        }
+        try await requireNoDebt()
+        if deal.isForward { return try await acceptForward(deal, state, &input) }
+        let found: Allocation = try await allocate(terms, of: account)
+        if let obstacle = found.obstacle {
+            let advice: Phrase = Phrase(
+                "Offer {amount} kWh in a counter-offer.", ["amount": found.possible.reduce(0, +)])
+            throw ClientFailure.refused(
+                Phrase(sentences: [obstacle] + (found.ranges.isEmpty ? [] : [advice])))
+        }
+        let due: Timestamp = dueDate(&input)
+        // Uploaded first, so that an invalid invoice or a full quota locks nothing.
+        let invoice: AnyAction = try await uploadInvoice(
+            terms, Self.serialFields(found.lines), due: due, in: deal, &input, files)
+        var sale: ProtoOpenSale = ProtoOpenSale()
+        (sale.request, sale.buyer) = (deal.request.header.number.rawValue, deal.buyer.rawValue)
+        (sale.ranges, sale.payBy) = (found.ranges.map { ProtoRange($0) }, due.rawValue)
+        let entry: LogIndex = try await submit(.openSale(sale))
+        try await submit(invoice)
+        var news: [Phrase] = [Phrase("The certificates are in escrow, and the invoice is sent.")]
+        if deal.stage == .countered {
+            news += [
+                Phrase("The buyer’s terms apply, and not your counter-offer."), terms.sentence,
+            ]
+        }
+        return Outcome(number: entry, message: Phrase(sentences: news))
+    }
+
+    /// The ledger refuses the sale too, but only after the buyer would have had its acceptance.
+    private func requireNoDebt() async throws {
+        let recalls: [V1.Recall] =
+            try await client.allIfSupported(.recalls(producer: account)) ?? []
+        let owed: UInt64 = recalls.reduce(0) { $0 + $1.owedKilowattHours }
+        guard owed > 0 else { return }
+        throw ClientFailure.refused(
+            FailureReason(
+                .replacementsOwed,
+                Phrase("You owe {amount} kWh for recalled certificates", ["amount": owed])))
+    }
+
+    /// Repeating it commits the devices that are still missing.
+    private func acceptForward(_ deal: Deal, _ state: ForwardState?, _ input: inout RequestReader)
+        async throws -> Outcome
+    {
+        let waits: Bool = input.flag(.afterDeposit) ?? false
+        try input.invalid.check()
+        guard let state else {
+            throw ClientFailure.refused(Phrase("The reservation does not match the request."))
+        }
+        guard state.open.count > 0 || state.committed > 0 && deal.stage != .agreed else {
+            throw ClientFailure.refused(Phrase("No device is left to commit for this period."))
+        }
+        if deal.stage != .agreed {
+            try await submit(upload(.accepted, about: deal.request, in: deal, &input))
+        }
+        guard !waits, state.open.count > 0 else {
+            return Outcome(number: deal.thread.number, message: Phrase("The terms are accepted."))
+        }
+        _ = try await ReservationAnswers(signer, channel: channel).answer(
+            state.reservation.entry, state.open, declined: false)
+        return Outcome(
+            number: deal.thread.number,
+            message: Phrase("The devices’ energy now goes to the buyer."))
+    }
+
+    /// Needs no contents, so it works at any node and for the initiative.
+    func settle(_ step: ProtoSaleStep, _ input: inout RequestReader) async throws -> Outcome {
+        let number: LogIndex = try input.subject(.sale)
+        let sales: [V1.Sale] = try await client.first(.threads([number]))?.sales ?? []
+        guard let sale = sales.first(where: { $0.entry == number }) ?? sales.first else {
+            let deal: Deal = try await deal(number)
+            guard step == .cancel, deal.isNegotiating else { throw deal.wrongStage }
+            return try await endNegotiation(deal, &input)
+        }
+        if step == .cancel, sale.seller == account, sale.status.isOpen {
+            let deal: Deal = try await deal(number)
+            try requireOwnDocuments(in: deal)
+            if let obstacle = deal.cancellationObstacle(at: now) {
+                throw ClientFailure.refused(obstacle)
+            }
+        }
+        try await decide(
+            .settleSale(.with { ($0.sale, $0.step) = (sale.entry.rawValue, step) }),
+            explainingIn: [sale.buyer, sale.seller].contains(account) ? sale.request : nil, &input)
+        let message: Phrase =
+            switch step {
+            case .paid: Phrase("Marked as paid. The seller delivers when the money has arrived.")
+            case .deliver: Phrase("The certificates are delivered.")
+            default: Phrase("The sale is cancelled. Arrange any refund directly.")
+            }
+        return Outcome(number: sale.entry, message: message)
+    }
+
+    /// A forward request's reservation ends first, so that no open reservation is left behind.
+    private func endNegotiation(_ deal: Deal, _ input: inout RequestReader) async throws -> Outcome
+    {
+        let state: ForwardState? = try await forwardState(of: deal)
+        if state?.isDelivering == true {
+            throw ClientFailure.refused(
+                Phrase("Devices are already committed, so the seller has to accept the terms."))
+        }
+        if account == deal.buyer {
+            if let reservation = state?.reservation, reservation.end > max(now, reservation.start) {
+                try await submit(ending(reservation.entry, releasing: nil))
+            }
+            if input.text(.note) != nil { try await submit(upload(.note, in: deal, &input)) }
+            return try await withdraw(deal.request.header)
+        }
+        if let state, state.open.count > 0, state.reservation.end > now {
+            _ = try await ReservationAnswers(signer, channel: channel).answer(
+                state.reservation.entry, state.open, declined: true)
+        }
+        return Outcome(
+            number: try await submit(upload(.declined, about: deal.request, in: deal, &input)),
+            message: Phrase("The request is declined."))
+    }
+
+    func release(_ input: inout RequestReader) async throws -> Outcome {
+        let (entry, devices) = (try input.subject(.reservation), input.devices())
+        try await decide(ending(entry, releasing: devices), explainingIn: nil, &input)
+        return Outcome(number: entry, message: Phrase("The devices are released."))
+    }
+
+    private func ending(_ reservation: LogIndex, releasing devices: DeviceRanges?) -> AnyAction {
+        var action: ProtoChangeReservation = ProtoChangeReservation()
+        action.reservation = reservation.rawValue
+        if let devices { action.release = devices.messages } else { action.end = now.rawValue }
+        return .changeReservation(action)
+    }
+}
+
+extension Deal {
+    var wrongStage: ClientFailure {
+        .refused(
+            Phrase(
+                "This step is not possible now. The sale’s status is: {status}.",
+                ["status": stage.phrase]))
+    }
+}
+
+extension RequestReader {
+    /// One value for each line of a request; all are empty if the field is.
+    fileprivate mutating func parts(_ field: RequestField, count: Int) -> [String] {
+        let parts: [String]? = optional(
+            field, Phrase("Give one value for each item, separated by semicolons.")
+        ) {
+            let parts: [Substring] = $0.split(separator: ";", omittingEmptySubsequences: false)
+            return parts.count == count ? parts.map { String($0) } : nil
+        }
+        return parts ?? Array(repeating: "", count: count)
+    }
+}

@@ -1,0 +1,177 @@
+package import Client
+import Ledger
+import LedgerSchema
+package import Localization
+package import Primitives
+import Wire
+
+/// The purpose of a message in a sale's thread. The raw values are stored in documents.
+package enum MessageType: String, Sendable {
+    case note, counter, declined, accepted, invoice, credit, receipt
+    /// A request for a deposit.
+    case deposit
+    /// Money that differs from the rest of one invoice, which a receipt would stand for.
+    case payment
+    case refund
+
+    /// Whether the seller's books depend on its local day.
+    var isDated: Bool { ![.note, .counter, .declined].contains(self) }
+}
+
+extension OpenedDocument {
+    package var type: MessageType? {
+        header.kind == .message ? fields["type"].flatMap(MessageType.init) : nil
+    }
+
+    /// The request or the invoice that a message is about.
+    package var refers: LogIndex? { fields["refers"].flatMap { LogIndex(argument: $0) } }
+}
+
+/// A sale from its request on, derived from its documents and the ledger.
+package struct Deal: Sendable {
+    /// The raw values are published in JSON and CSV.
+    package enum Stage: String, CaseIterable, Sendable {
+        case requested, countered, declined, withdrawn, expired
+        case unpaid, paid, delivered, cancelled
+        /// A forward sale whose terms the seller has accepted.
+        case agreed
+
+        package var phrase: Phrase {
+            switch self {
+            case .requested: Phrase("Awaiting the seller")
+            case .countered: Phrase("Counter-offer")
+            case .declined: Phrase("Declined")
+            case .withdrawn: Phrase("Request withdrawn")
+            case .expired: Phrase("Request expired")
+            case .unpaid: ProtoSaleStatus.unpaid.phrase
+            case .paid: ProtoSaleStatus.paid.phrase
+            case .delivered: ProtoSaleStatus.delivered.phrase
+            case .cancelled: ProtoSaleStatus.cancelled.phrase
+            case .agreed: Phrase("Sale of future energy agreed")
+            }
+        }
+    }
+
+    package let thread: DocumentThread
+    package let seller: AccountID
+    package let sale: V1.Sale?
+    /// The request that was accepted, or else the latest.
+    package let request: OpenedDocument
+    package let terms: SaleTerms?
+    package let stage: Stage
+    /// The seller's latest counter-offer or refusal of that request.
+    package let answer: OpenedDocument?
+    /// Only the seller's messages count in it.
+    package let account: SaleAccount
+
+    /// Nil for a thread of another kind.
+    package init?(_ thread: DocumentThread, at now: Timestamp) {
+        let sale: V1.Sale? = thread.sales.first
+        let requests: [OpenedDocument] = thread.documents.filter { $0.header.kind == .request }
+        guard let seller = sale?.seller ?? thread.first.header.readers.first,
+            let latest = requests.last
+        else { return nil }
+        let own: [OpenedDocument] = thread.documents.filter { $0.header.author == seller }
+        let accepted: LogIndex? = sale?.request ?? own.first { $0.type == .accepted }?.refers
+        let request: OpenedDocument = requests.first { $0.header.number == accepted } ?? latest
+        let answer: OpenedDocument? = own.last {
+            $0.refers == request.header.number && ($0.type == .counter || $0.type == .declined)
+        }
+        (self.thread, self.seller, self.sale) = (thread, seller, sale)
+        (self.request, self.answer, terms) = (request, answer, SaleTerms(request.fields))
+        // The request may be unavailable while an invoice is not.
+        let priced: SaleTerms? = terms ?? own.lazy.compactMap { Invoice($0) }.first?.terms
+        account = SaleAccount(own, sale: sale, currency: priced?.currency ?? .dollar)
+        stage =
+            if let sale {
+                Stage(rawValue: "\(sale.status)") ?? .cancelled
+            } else if accepted == request.header.number, terms?.reservation != nil {
+                .agreed
+            } else if answer?.type == .declined {
+                .declined
+            } else if request.header.withdrawn {
+                .withdrawn
+            } else if (answer ?? request).header.time.rawValue + LedgerLimits.requestSeconds
+                < now.rawValue
+            {
+                .expired
+            } else {
+                answer == nil ? .requested : .countered
+            }
+    }
+
+    package var buyer: AccountID { thread.first.header.author }
+    package var isForward: Bool { terms?.reservation != nil }
+    package var isNegotiating: Bool { stage == .requested || stage == .countered }
+
+    /// Agreeing withdraws the old request first, so the offer outlasts a withdrawal.
+    package var counterOffer: SaleTerms? {
+        guard stage == .countered || stage == .withdrawn, answer?.type == .counter,
+            let offer = answer.flatMap({ SaleTerms($0.fields) }),
+            offer.reservation == terms?.reservation
+        else { return nil }
+        return offer.keepingDevices(of: terms)
+    }
+
+    /// Whether a request repeats the seller's latest counter-offer before it.
+    func isAgreement(_ document: OpenedDocument) -> Bool {
+        let offer: OpenedDocument? = counterOffers.last {
+            $0.header.number < document.header.number
+        }
+        guard let offered = offer.flatMap({ SaleTerms($0.fields) }) else { return false }
+        return SaleTerms(document.fields)?.withoutDevices == offered.withoutDevices
+    }
+
+    var counterOffers: [OpenedDocument] {
+        thread.documents.filter { $0.header.author == seller && $0.type == .counter }
+    }
+
+    /// Whether the buyer has agreed to the seller's own terms.
+    package var hasSellersTerms: Bool { isAgreement(request) }
+
+    /// The last day on which the open request or counter-offer can be accepted.
+    package var answerBy: CivilDay {
+        CivilDay(Timestamp((answer ?? request).header.time.rawValue + LedgerLimits.requestSeconds))
+    }
+
+    /// The seller's local day.
+    package func day(at time: Timestamp) -> CivilDay {
+        CivilDay(time, utcOffset: account.utcOffset)
+    }
+
+    package var invoices: [Invoice] { account.invoices }
+    package var validInvoices: [Invoice] { invoices.filter { !$0.isCancelled } }
+
+    package var invoicedWattHours: UInt64 {
+        validInvoices.flatMap(\.terms.lines).reduce(0) { $0 + $1.wattHours }
+    }
+
+    package var summary: [String: CanonicalJSON] {
+        func number(_ index: LogIndex?) -> CanonicalJSON {
+            index.map { .unsigned($0.rawValue) } ?? .null
+        }
+        let shown: SaleTerms? = counterOffer ?? terms
+        return [
+            "number": number(thread.number), "stage": .string(stage.rawValue),
+            "buyer": .string("\(buyer)"), "seller": .string("\(seller)"),
+            "request": number(request.header.number), "escrow": number(sale?.entry),
+            "counterOffer": number(counterOffer == nil ? nil : answer?.header.number),
+            "reservation": number(terms?.reservation),
+            "kilowattHours": (sale?.kilowattHours ?? shown?.kilowattHours).map { .unsigned($0) }
+                ?? .null,
+            "currency": shown.map { .string($0.currency.code) } ?? .null,
+            "total": shown?.total.map { .string($0.decimal) } ?? .null,
+            "balance": .string(account.balance.decimal),
+            "complete": .boolean(thread.isComplete),
+        ]
+    }
+}
+
+extension V1.Sale {
+    /// The last second in which the seller cannot cancel.
+    package var sellerBoundUntil: Timestamp {
+        var value: ProtoSaleValue = ProtoSaleValue()
+        (value.payBy, value.paid) = (payBy.rawValue, paid?.rawValue ?? 0)
+        return Timestamp(value.sellerBoundUntil)
+    }
+}

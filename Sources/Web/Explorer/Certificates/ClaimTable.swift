@@ -1,0 +1,46 @@
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import Primitives
+
+/// Readings with the two hashes that name their claims.
+struct ClaimTable {
+    /// Readings that a page shows.
+    static let limit = RedemptionRecord.readingLimit
+
+    let readings: [ReadWindow]
+    let network: Digest
+
+    /// - Parameter json: the address of all of them.
+    func html(all json: String) -> HTML {
+        let items = readings.prefix(ClaimTable.limit).map { reading -> HTML in
+            let evidence = reading.evidenceHash(network: network)
+            let claim = reading.claimID(network: network, evidence: evidence)
+            return HTML.item(
+                .sun,
+                tr(
+                    "{energy} by {device}, {days}",
+                    [
+                        "energy": Words.energy(reading.energy.rawValue),
+                        "device": HTML.link(reading.device),
+                        "days": Words.days(from: reading.start, to: reading.end),
+                    ]),
+                [
+                    """
+                    <span translate="no">claimId \(HTML.code(claim.hex))<br>\
+                    evidenceHash \(HTML.code(evidence.hex))<br>methodId \(reading.methodID)</span>
+                    """
+                ])
+        }
+        guard !items.isEmpty else { return .empty }
+        let rest: HTML =
+            readings.count > ClaimTable.limit
+            ? .paragraph(
+                tr(
+                    "These are the first {shown}. <a>More as JSON</a>", ["shown": ClaimTable.limit],
+                    link: json))
+            : .empty
+        return HTML.section(tr("Readings and their ids"), HTML.feed(items) + rest)
+    }
+}

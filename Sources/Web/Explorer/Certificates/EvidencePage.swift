@@ -1,0 +1,122 @@
+import Gateway
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import Primitives
+import Wire
+
+/// Readings that were submitted to attestors: their energy, owner and attestations.
+struct EvidencePage: Sendable {
+    let gateway: any LedgerGateway
+
+    func page(_ asked: PageRequest) async throws -> Page {
+        guard let number = UInt64(decimal: asked.id),
+            let record: VerificationRecord = try await gateway.item(number)
+        else {
+            return Notices.notFound(
+                Phrase("Submission {number}", ["number": PhraseValue.user(asked.id)]))
+        }
+        var names = AccountNames(gateway)
+        let value = record.value
+        let facility = try await gateway.project(ProjectID(value.project))?.value.facility ?? ""
+        let path = "/verifications/\(number)"
+        let all = try await HTML.facts(of: record, names: &names)
+        let claims = ClaimTable(
+            readings: try await gateway.reads(
+                by: record.entry, from: 0, limit: ClaimTable.limit + 1)?
+                .map(\.window) ?? [], network: gateway.network.hash)
+        let doubted = try await doubted(of: value)
+        let badge = doubted.isEmpty ? record.badge : HTML.badge(doubted)
+        let owner = try await names.link(AccountID(value.account))
+        let day = HTML.date(Timestamp(value.time))
+        let sent =
+            facility.isEmpty
+            ? tr(
+                "{owner} sent {count} reading on {day}.",
+                plural: "{owner} sent {count} readings on {day}.", count: value.count,
+                ["owner": owner, "day": day])
+            : tr(
+                "{owner} sent {count} reading of {facility} on {day}.",
+                plural: "{owner} sent {count} readings of {facility} on {day}.", count: value.count,
+                ["owner": owner, "facility": HTML(user: facility), "day": day])
+        return Page(
+            title: Phrase("Readings {number}", ["number": String(number)]),
+            heading: tr("{energy} of solar energy", ["energy": Words.energy(value.wattHours)])
+                + " \(badge)",
+            body: """
+                \(HTML.lead(sent, doubted.isEmpty ? EvidencePage.meaning(of: record) : .empty))\
+                \(HTML.warning(doubted))\
+                \(HTML.section(tr("Attestations"), try await attestors(value, &names)))
+                \(claims.html(all: "/v1/entries/\(number)/reads"))\
+                \(HTML.folded(tr("Hashes and entries"), all))
+                """,
+            json: "/v1\(path)", path: path)
+    }
+
+    /// The doubted D-RECs that lie wholly in its energy.
+    private func doubted(of value: ProtoVerificationValue) async throws -> [Standing.Part] {
+        var parts: [Standing.Part] = []
+        for place in value.standing {
+            let first = DRECSerial((place.offset + WattHours.perDREC - 1) / WattHours.perDREC + 1)
+            let last = DRECSerial((place.offset + place.length) / WattHours.perDREC)
+            let series = SeriesID(project: ProjectID(value.project), vintage: place.vintage)
+            guard let range = DRECRange(series: series, first: first, last: last) else { continue }
+            parts += try await doubted(in: range)
+        }
+        return parts
+    }
+
+    /// Halves a range that has too many lots for one query.
+    private func doubted(in range: DRECRange) async throws -> [Standing.Part] {
+        do {
+            let lots: [LotRecord] = try await gateway.lots(holding: range) ?? []
+            return Standing(of: range, in: lots).parts.filter { $0.verdict == .doubted }
+        } catch is RangeTooWideError where range.count > 1 {
+            var parts: [Standing.Part] = []
+            for half in range.halves { parts += try await doubted(in: half) }
+            return parts
+        }
+    }
+
+    private static func meaning(of record: VerificationRecord) -> HTML {
+        switch record.status {
+        case .open: tr("There are no certificates for them yet.")
+        case .issued: tr("The certificates can be sold and redeemed.")
+        case .frozen:
+            tr(
+                """
+                An attestation was revoked: the certificates cannot be sold or redeemed until \
+                others attest the readings.
+                """
+            )
+        case .corrected:
+            tr(
+                "They were wrong: <a>others</a> replaced them.",
+                link: "/verifications/\(record.value.correctedBy)")
+        }
+    }
+
+    private func attestors(
+        _ value: ProtoVerificationValue, _ names: inout AccountNames
+    ) async throws -> HTML {
+        var items: [HTML] = []
+        for attestation in value.attestations {
+            let isRevoked = attestation.revokedAt > 0
+            let entry = isRevoked ? attestation.revokedAt - 1 : attestation.entry
+            let kind = try await gateway.account(AccountID(attestation.account))?.value.kind.label
+            let listing: AttestorRecord? = try await gateway.item(attestation.account)
+            let mark =
+                isRevoked ? tr("Revoked") : listing?.value.bannedAt ?? 0 > 0 ? tr("Banned") : nil
+            items.append(
+                HTML.item(
+                    mark == nil ? .check : .cross, tone: mark == nil ? .empty : "bad",
+                    try await names.link(AccountID(attestation.account)),
+                    [HTML(kind ?? ""), HTML.entry(LogIndex(entry))],
+                    mark.map { HTML.badge($0, .bad) } ?? .empty))
+        }
+        return items.isEmpty
+            ? HTML.paragraph(tr("Nobody yet. An auditor and a metering operator must attest them."))
+            : HTML.feed(items)
+    }
+}

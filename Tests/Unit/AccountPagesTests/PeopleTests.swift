@@ -1,0 +1,102 @@
+import Ledger
+import Localization
+import Markup
+import Primitives
+import Testing
+
+@testable import AccountPages
+@testable import Client
+@testable import FormData
+@testable import PortalCore
+@testable import PortalKit
+@testable import PortalSamples
+
+@Suite("People")
+struct PeopleTests {
+    private typealias Sample = AccessSamples
+
+    private func model() throws -> PeopleModel {
+        try PeopleModel(
+            accountName: "Hill School",
+            members: [
+                .init(
+                    key: Sample.key(1), holder: KeyHolder(kind: .person, name: "Ann"), roles: .all),
+                .init(
+                    key: Sample.key(2),
+                    holder: KeyHolder(kind: .invitation, name: "<Bob>", expiry: Sample.june(9)),
+                    roles: .trading),
+                .init(
+                    key: Sample.key(3),
+                    holder: KeyHolder(kind: .token, name: "Logger", expiry: Sample.june(11)),
+                    roles: .metering),
+                .init(key: Sample.key(4), holder: nil, roles: .all),
+            ], keyCount: 5,
+            delegations: [
+                V1.Delegation(
+                    delegate: Sample.other, roles: [.devices, .metering],
+                    validFromEntry: LogIndex(1), validUntilEntry: nil)
+            ],
+            names: Sample.names, ownKey: Sample.key(1), isAdministrator: true, isOwnAccount: true,
+            codeRule: .optional, now: Sample.june(10))
+    }
+
+    @Test func `tokens and invitations show when they expire`() throws {
+        try expectPage(has: [
+            "Administrator Never You", "<Bob> (invited)", "Certificates Expired 9 Jun 2026",
+            "Readings 11 Jun 2026 End access", "A key file", "uses 5 of its 32 keys",
+            "شمس Solar A2 Devices and readings", "Create token", "Require codes",
+        ]) { PeopleView(model: try model()).page }
+    }
+
+    @Test func `forms appear only for users who may send them`() throws {
+        var model = try model()
+        model.isOwnAccount = false
+        try expectPage(has: ["Create invitation"], lacks: ["Create token", "Require"]) {
+            PeopleView(model: model).page
+        }
+        model.isAdministrator = false
+        #expect(!PeopleView(model: model).page.markup.contains("<form"))
+    }
+
+    @Test func `a form grants only the permissions that it offers`() {
+        func read(_ text: String) -> PeopleForm { PeopleForm(FormValues(encoded: text)) }
+        #expect(read("name=Bob&role=all") == .invite(name: "Bob", .all))
+        #expect(
+            read("do=program&program=x&lent=admin&days=7")
+                == .createToken(name: "x", .metering, days: 90))
+        #expect(
+            read("do=program&program=x&lent=trading&days=0")
+                == .createToken(name: "x", .trading, days: nil))
+        #expect(read("delegate=A2&lent=all") == .delegate([]))
+        #expect(
+            read("name=Bob&role=owner")
+                == .invalid(field: "role", Phrase("Choose one of the options.")))
+    }
+
+    @Test func `new secrets come with their use and their state`() throws {
+        let address = "https://portal.example"
+        try expectPage(has: [
+            "Give Bob this link", "\(address)/my/join?code=ab", "Bearer drec_cd",
+            "/v1/acting/A4/reads", "does not work yet",
+        ]) {
+            let notice =
+                InvitationView(name: "Bob", code: "ab", address: address).notice
+                + TokenView(token: "drec_cd", account: Sample.own, address: address, pending: "ef")
+                .notice
+            return PeopleView(model: try model(), notice: notice).page
+        }
+    }
+
+    @Test func `ending an access lists its consequences`() throws {
+        let preview = AccessEnding.Preview(
+            key: try Sample.key(2), holder: KeyHolder(kind: .person, name: "Eve"),
+            added: [
+                KeyHolder(kind: .token, name: "Logger"), KeyHolder(kind: .person, name: "Kim"),
+                KeyHolder(kind: .order, name: ""),
+            ], mayHaveSheet: true)
+        try expectPage(has: [
+            "Eve will no longer", "created: Logger (API token) and Monthly order.",
+            "invited Kim, whose", "recovery sheet",
+        ]) { AccessEndingView(model: preview).page }
+    }
+}

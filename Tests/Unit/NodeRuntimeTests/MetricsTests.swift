@@ -1,0 +1,71 @@
+import CoreMetrics
+import Foundation
+import NodeRuntime
+import Testing
+
+@Suite("Metrics")
+struct MetricsTests {
+    @Test("A counter has the suffix that Prometheus wants, and its old name beside it")
+    func counters() {
+        let registry = PrometheusRegistry()
+        for code in ["1", "2"] {
+            registry.makeCounter(label: "drec_refusals", dimensions: [("code", code)])
+                .increment(by: 3)
+        }
+        registry.makeTimer(label: "drec_block_processing", dimensions: [])
+            .recordNanoseconds(500_000_000)
+        #expect(
+            registry.text() == """
+                # HELP drec_block_processing_seconds Time from taking transactions to a durable \
+                block.
+                # TYPE drec_block_processing_seconds summary
+                drec_block_processing_seconds_count 1.0
+                drec_block_processing_seconds_sum 0.5
+                # HELP drec_refusals Deprecated: use drec_refusals_total.
+                # TYPE drec_refusals untyped
+                drec_refusals{code="1"} 3.0
+                drec_refusals{code="2"} 3.0
+                # HELP drec_refusals_total Transactions that the rules refused, by the refusal's \
+                code.
+                # TYPE drec_refusals_total counter
+                drec_refusals_total{code="1"} 3.0
+                drec_refusals_total{code="2"} 3.0
+
+                """)
+    }
+
+    @Test("A gauge that only grows is a counter too, which never falls")
+    func growing() {
+        let registry = PrometheusRegistry()
+        // A peer with 40 bytes goes.
+        for bytes in [100.0, 60, 70] {
+            registry.setGauge("drec_peering_bytes", bytes, [("direction", "in")])
+        }
+        let lines = registry.text().split(separator: "\n")
+        #expect(lines.contains(#"drec_peering_bytes{direction="in"} 70.0"#))
+        #expect(lines.contains(#"drec_peering_bytes_total{direction="in"} 110.0"#))
+        #expect(lines.contains("# TYPE drec_peering_bytes_total counter"))
+    }
+
+    @Test("Every metric of the sources is explained")
+    func explained() throws {
+        let sources = URL(filePath: #filePath).deletingLastPathComponent()
+            .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+            .appending(path: "Sources")
+        let files = try #require(
+            FileManager.default.enumerator(at: sources, includingPropertiesForKeys: nil))
+        var names: Set<String> = []
+        for case let file as URL in files where file.pathExtension == "swift" {
+            let text = try String(contentsOf: file, encoding: .utf8)
+            for call in [#"label: ""#, #"setGauge("#, #"set("#] {
+                for part in text.components(separatedBy: call).dropFirst() {
+                    let name = part.trimmingPrefix { $0.isWhitespace || $0 == "\"" }
+                        .prefix { $0 == "_" || $0.isLetter }
+                    if name.hasPrefix("drec_") { names.insert(String(name)) }
+                }
+            }
+        }
+        #expect(names.count > 25)
+        for name in names.sorted() { #expect(MetricCatalogue.explains(name), "\(name)") }
+    }
+}

@@ -1,0 +1,64 @@
+import Client
+import Foundation
+import Localization
+import Primitives
+import Testing
+
+@testable import PortalAutomation
+@testable import PortalSamples
+
+@Suite("Mail")
+struct MailTests {
+    private func message(_ subject: Phrase, in language: Language) -> String {
+        MailMessage(
+            id: "1", sender: "drec@north.example", recipient: "ann@hill.example",
+            language: language,
+            subject: subject, lead: Phrase("Details are in the portal:"),
+            url: "https://north.example/my", time: AccessSamples.june(5)
+        ).text
+    }
+
+    private func decoded(_ base64: some StringProtocol) throws -> String {
+        let data = try #require(
+            Data(base64Encoded: String(base64), options: .ignoreUnknownCharacters))
+        return try #require(String(validating: data, as: UTF8.self))
+    }
+
+    @Test func `a program that reads nothing fails the delivery and not the node`() async {
+        // The node's network library ignores this signal too.
+        signal(SIGPIPE, SIG_IGN)
+        // More than a pipe holds, so that the write is certain to fail.
+        let long = MailMessage(
+            id: "1", sender: "a@b", recipient: "c@d", language: .english,
+            subject: Phrase(verbatim: "s"), lead: Phrase(verbatim: "l"),
+            url: String(repeating: "x", count: 200_000), time: AccessSamples.june(5))
+        await #expect(throws: ClientFailure.self) {
+            try await Mailer(program: "/bin/false", address: "", sender: nil).send(long)
+        }
+        await #expect(throws: (any Error).self) {
+            try await Mailer(program: "/no/such/program", address: "", sender: nil).send(long)
+        }
+    }
+
+    @Test func `plain English is not encoded`() {
+        let text = message(Phrase("Your account is ready"), in: .english)
+        #expect(
+            text.contains("\nSubject: Your account is ready\nDate: 5 Jun 2026 00:00:00 +0000\n"))
+        #expect(text.contains("7bit\n\nYour account is ready\n"))
+        #expect(text.hasSuffix("\nhttps://north.example/my\n"))
+    }
+
+    @Test(arguments: [
+        Phrase("Your account is ready"), Phrase(verbatim: String(repeating: "prêt 太陽🌞", count: 12)),
+        Phrase(verbatim: "two\nlines"), Phrase(verbatim: "=?utf-8?B?QQ==?="),
+    ])
+    func `other text becomes short ASCII lines that decode one by one`(subject: Phrase) throws {
+        let text = message(subject, in: .pseudo)
+        let lines = text.split(separator: "\n")
+        #expect(lines.allSatisfy { $0.count <= 76 && $0.utf8.count == $0.count })
+        let words = lines.filter { $0.hasSuffix("?=") }.map { $0.split(separator: "?")[3] }
+        #expect(try words.map(decoded).joined() == subject.text(in: .pseudo))
+        let body = try decoded(#require(text.components(separatedBy: "base64\n\n").last))
+        #expect(body.hasSuffix("\r\nhttps://north.example/my\r\n") && !body.contains("Details"))
+    }
+}
