@@ -1,10 +1,10 @@
 /// The devices' energy of one project and one vintage year, issued on one axis.
 package struct SeriesID: Hashable, Comparable, Sendable {
-    package let project: ProjectID
+    package let project: PoolID
     /// The year (UTC) in which the energy was generated.
     package let vintage: UInt32
 
-    package init(project: ProjectID, vintage: UInt32) {
+    package init(project: PoolID, vintage: UInt32) {
         self.project = project
         self.vintage = vintage
     }
@@ -13,10 +13,10 @@ package struct SeriesID: Hashable, Comparable, Sendable {
     package init?(_ text: some StringProtocol) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.count == 2, let project = UInt64(decimal: parts[0]),
-            project >= ProjectID.first.rawValue,
+            project >= PoolID.first.rawValue,
             let vintage = UInt64(decimal: parts[1]).flatMap({ UInt32(exactly: $0) })
         else { return nil }
-        self.init(project: ProjectID(project), vintage: vintage)
+        self.init(project: PoolID(project), vintage: vintage)
     }
 
     package static func < (left: SeriesID, right: SeriesID) -> Bool {
@@ -63,7 +63,7 @@ extension DeviceID: CustomStringConvertible {
     package var description: String { "D\(rawValue)" }
 }
 
-extension ProjectID: CustomStringConvertible {
+extension PoolID: CustomStringConvertible {
     package var description: String { "P\(rawValue)" }
 }
 
@@ -100,7 +100,7 @@ extension DRECRange: CustomStringConvertible {
 package enum Identifier: Hashable, Sendable {
     case account(AccountID)
     case device(DeviceID)
-    case project(ProjectID)
+    case project(PoolID)
     case drecs(DRECRange)
     case logEntry(LogIndex)
     case block(Height)
@@ -128,7 +128,7 @@ package enum Identifier: Hashable, Sendable {
             switch mark {
             case "A" where number > 0: self = .account(AccountID(number))
             case "D" where number > 0: self = .device(DeviceID(number))
-            case "P" where number >= ProjectID.first.rawValue: self = .project(ProjectID(number))
+            case "P" where number >= PoolID.first.rawValue: self = .project(PoolID(number))
             case "#": self = .logEntry(LogIndex(number))
             default: return nil
             }
@@ -152,7 +152,7 @@ extension DRECRange {
         let parts = upper.dropFirst(unit.mark.count).split(
             separator: "-", maxSplits: 2, omittingEmptySubsequences: false)
         guard parts.count == 3,
-            let project = UInt64(decimal: parts[0]), project >= ProjectID.first.rawValue,
+            let project = UInt64(decimal: parts[0]), project >= PoolID.first.rawValue,
             let year = UInt64(decimal: parts[1]), let vintage = UInt32(exactly: year)
         else { return nil }
         let ends = parts[2].split(separator: ".", omittingEmptySubsequences: false)
@@ -166,7 +166,7 @@ extension DRECRange {
             first <= end, end <= DRECRange.maximumSerial / unit.size
         else { return nil }
         self.init(
-            series: SeriesID(project: ProjectID(project), vintage: vintage),
+            series: SeriesID(project: PoolID(project), vintage: vintage),
             first: DRECSerial((first - 1) * unit.size + 1), last: DRECSerial(end * unit.size))
     }
 }

@@ -76,10 +76,10 @@ package struct DeviceID: Numbered {
 }
 
 /// A project's number, from 101.
-package struct ProjectID: Numbered {
+package struct PoolID: Numbered {
     package let rawValue: UInt64
     package init(rawValue: UInt64) { self.rawValue = rawValue }
-    package static let first = ProjectID(101)
+    package static let first = PoolID(101)
 }
 
 /// A D-REC's number within its series, from 1: serial *s* is the energy `[1000(s−1), 1000s)` Wh.

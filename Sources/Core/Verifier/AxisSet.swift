@@ -15,7 +15,7 @@ struct AxisSpan: Equatable {
     init?(project: UInt64, vintage: UInt32, offset: UInt64, length: UInt64) {
         let (end, overflow) = offset.addingReportingOverflow(length)
         guard !overflow, length > 0 else { return nil }
-        self.init(SeriesID(project: ProjectID(project), vintage: vintage), offset..<end)
+        self.init(SeriesID(project: PoolID(project), vintage: vintage), offset..<end)
     }
 
     func meets(_ range: DRECRange) -> Bool {

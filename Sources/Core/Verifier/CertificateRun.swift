@@ -13,9 +13,9 @@ package struct CertificateRun: Equatable, Sendable, CustomStringConvertible {
 
     /// Nil where no D-RECs are meant.
     init?(_ project: UInt64, _ vintage: UInt32, _ first: UInt64, _ last: UInt64) {
-        guard project >= ProjectID.first.rawValue, first <= last,
+        guard project >= PoolID.first.rawValue, first <= last,
             let range = DRECRange(
-                series: SeriesID(project: ProjectID(project), vintage: vintage),
+                series: SeriesID(project: PoolID(project), vintage: vintage),
                 eacs: first...last)
         else { return nil }
         self.first = first

@@ -17,7 +17,7 @@ struct BackedEnergy {
 struct EnergySum {
     private(set) var statement: ProofStatement
     private let entries: [UInt64: ProvenEntry]
-    private let attested: [ProjectID: UInt64]
+    private let attested: [PoolID: UInt64]
     private var evidence: StandingEvidence
     private var used: Set<UInt64>
     private var mints: [UInt64: MintedEnergy] = [:]

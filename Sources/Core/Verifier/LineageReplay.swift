@@ -19,7 +19,7 @@ struct LineageReplay {
     /// By entry, and the place among what it did to lots.
     private var movements: [[UInt64]: LotMovement] = [:]
     /// The owners of attested projects, whose energy attestors vouch for.
-    private(set) var attested: [ProjectID: UInt64] = [:]
+    private(set) var attested: [PoolID: UInt64] = [:]
     private var pending: [UInt64: [Part]] = [:]
 
     init(_ subject: ProofSubject, depth: ProofDepth, _ parts: ProvenParts) {

@@ -176,9 +176,9 @@ struct LotMovement {
 extension DRECRange {
     /// Nil where the message names no range.
     init?(proven message: ProtoRange) {
-        guard message.project >= ProjectID.first.rawValue else { return nil }
+        guard message.project >= PoolID.first.rawValue else { return nil }
         self.init(
-            series: SeriesID(project: ProjectID(message.project), vintage: message.vintage),
+            series: SeriesID(project: PoolID(message.project), vintage: message.vintage),
             first: DRECSerial(message.first), last: DRECSerial(message.last))
     }
 

@@ -60,7 +60,7 @@ struct MintedEnergy {
 
     /// - Parameter owners: who gets what is issued for attested projects.
     /// - Throws: ``ProofFailure`` of the step ``ProofStep/lineage``.
-    init(_ entry: ProvenEntry, _ owners: [ProjectID: UInt64]) throws(ProofFailure) {
+    init(_ entry: ProvenEntry, _ owners: [PoolID: UInt64]) throws(ProofFailure) {
         func failure(_ reason: String) -> ProofFailure {
             ProofFailure(.lineage, "entry #\(entry.index): \(reason)")
         }
@@ -75,7 +75,7 @@ struct MintedEnergy {
                 throw failure("the receipt does not match the signed action")
             }
             issues = try MintedEnergy.issues(event.issues, by: entry) {
-                $0.reservation == 0 && $0.owner == owners[ProjectID($0.project)]
+                $0.reservation == 0 && $0.owner == owners[PoolID($0.project)]
             }
             placementsRoot = event.placementsRoot
             placementsCount = event.placementsCount
@@ -187,7 +187,7 @@ struct MintedEnergy {
         for issue in messages {
             let (end, overflow) = issue.offset.addingReportingOverflow(issue.length)
             let series = SeriesID(
-                project: ProjectID(issue.project), vintage: issue.vintage)
+                project: PoolID(issue.project), vintage: issue.vintage)
             guard !overflow, issue.length > 0, issues.last.map({ $0.series < series }) ?? true
             else { throw failure("its series do not ascend, or got no energy") }
             // The D-RECs whose last watt-hour is in it.

@@ -44,7 +44,7 @@ struct PlacedRead {
             return (start..<start + width).reduce(0) { $0 << 8 | UInt64(bytes[$1]) }
         }
         series = SeriesID(
-            project: ProjectID(number(bytes, 0, 8)),
+            project: PoolID(number(bytes, 0, 8)),
             vintage: UInt32(truncatingIfNeeded: number(bytes, 8, 4)))
         offset = number(bytes, 12, 8)
         length = number(bytes, 20, 8)

@@ -169,7 +169,7 @@ package struct ProofStatement: Sendable {
 
     /// A project of the subject's D-RECs.
     package struct Project: Sendable, Equatable {
-        package let id: ProjectID
+        package let id: PoolID
         /// The country of all its devices.
         package let country: String
         package let grade: ProtoGrade

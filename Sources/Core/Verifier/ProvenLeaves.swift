@@ -155,9 +155,9 @@ struct ProvenLeaves {
     ) throws(ProofFailure) -> (range: DRECRange, value: ProtoLotValue) {
         guard let lot = try? ProtoLotValue(canonical: value, limit: 1_024),
             let vintage = UInt32(exactly: key.words[1]),
-            key.words[0] >= ProjectID.first.rawValue,
+            key.words[0] >= PoolID.first.rawValue,
             let range = DRECRange(
-                series: SeriesID(project: ProjectID(key.words[0]), vintage: vintage),
+                series: SeriesID(project: PoolID(key.words[0]), vintage: vintage),
                 first: DRECSerial(key.words[2]), last: DRECSerial(lot.last))
         else { throw ProofFailure(.state, "a lot that covers nothing") }
         return (range, lot)

@@ -10,7 +10,7 @@ struct StandingEvidence {
     private(set) var frozen: [ProofStatement.Frozen] = []
     private(set) var unlocated: [SeriesID: UInt64] = [:]
     private let entries: [UInt64: ProvenEntry]
-    private let attested: [ProjectID: UInt64]
+    private let attested: [PoolID: UInt64]
     private let ranges: [DRECRange]
     private let depth: ProofDepth
     private var known: [UInt64: (ProtoVerificationValue, ProofStatement.Verification)] = [:]
@@ -66,7 +66,7 @@ struct StandingEvidence {
             }.filter { ranges.contains(where: $0.meets) }
             guard let issue = entries[value.issuedAt &- 1], value.stands(by: issue),
                 let mint = mints[issue.index], mint.verification == index,
-                attested[ProjectID(value.project)] != nil, !spans.isEmpty,
+                attested[PoolID(value.project)] != nil, !spans.isEmpty,
                 spans.allSatisfy(mint.all.contains)
             else { throw failure("the evidence of entry #\(index) does not cover this energy") }
             used.insert(issue.index)

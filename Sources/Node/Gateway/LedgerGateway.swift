@@ -142,7 +142,7 @@ package protocol LedgerGateway: Sendable {
     func reads(by entry: LogIndex, from row: Int, limit: Int) async throws -> [ReadRecord]?
 
     /// What came to the projects of a reservation, the latest month first.
-    func reservedMonths(of projects: [ProjectID]) async throws -> [ReservedMonth]
+    func reservedMonths(of projects: [PoolID]) async throws -> [ReservedMonth]
     /// Devices that a reservation asks for, in ascending order; nil where there is none.
     func reservedDevices(
         of entry: LogIndex, owner: AccountID?, after last: DeviceID?, limit: Int
@@ -244,7 +244,7 @@ extension LedgerGateway {
         try await item(id.rawValue)
     }
 
-    package func project(_ id: ProjectID) async throws -> ProjectRecord? {
+    package func project(_ id: PoolID) async throws -> PoolRecord? {
         try await item(id.rawValue)
     }
 

@@ -12,7 +12,7 @@ package enum EndpointRoutes {
         to router: Router<some RequestContext>, _ services: PortalServices,
         _ settings: PortalSettings, chain: any HostChain
     ) -> PlatformService {
-        PartnerRoutes(
+        TokenRoutes(
             authenticator: services.authenticator, jobs: services.jobs, claims: services.claims,
             address: settings.address
         ).add(to: router)

@@ -100,20 +100,20 @@ struct DRECCommand: AsyncParsableCommand {
             CommandGroup(
                 name: "Device and reading",
                 subcommands: [
-                    DeviceCommand.self, ReadsCommand.self, MintCommand.self, ReviewCommand.self,
-                    ProjectCommand.self,
+                    DeviceCommand.self, ReadingsCommand.self, IssueCommand.self, ReviewCommand.self,
+                    PoolCommand.self,
                 ]),
             CommandGroup(
                 name: "Certificate",
                 subcommands: [
-                    TradeCommand.self, RedeemCommand.self, ClaimCommand.self, RetireCommand.self,
+                    TransferCommand.self, RedeemCommand.self, ClaimCommand.self, WriteOffCommand.self,
                     ReservationCommand.self, LotCommand.self, RedemptionCommand.self,
-                    RetirementCommand.self, RecallCommand.self, InspectionCommand.self,
+                    WrittenOffCommand.self, RecallCommand.self, InspectionCommand.self,
                 ]),
             CommandGroup(
                 name: "Attestation and sales",
                 subcommands: [
-                    VerificationCommand.self, EACCommand.self, MarketCommand.self,
+                    AttestationCommand.self, RegistryCommand.self, OfferCommand.self,
                     UnitsCommand.self, PageCommand.self, SaleCommand.self, DocumentCommand.self,
                 ]),
             CommandGroup(

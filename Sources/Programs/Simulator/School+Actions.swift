@@ -116,7 +116,7 @@ extension School {
 
     /// Watt-hours.
     func issued(_ view: Governor.View) throws -> UInt64 {
-        let id = SeriesID(project: ProjectID(try project(view)), vintage: School.vintage)
+        let id = SeriesID(project: PoolID(try project(view)), vintage: School.vintage)
         return try view.state.series(id)?.issuedWattHours ?? 0
     }
 

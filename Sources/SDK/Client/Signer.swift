@@ -12,7 +12,7 @@ package struct Signer: Sendable {
     package let keys: [any AccountKey]
     /// The path that files are kept beside which must outlast this process.
     package let path: String
-    /// Whether the user has accepted the doubts that ``ClaimGuard`` raises.
+    /// Whether the user has accepted the doubts that ``DoubleCountingGuard`` raises.
     package var isConfirmed = false
 
     /// What ``forManyTransactions()`` has asked the node.
@@ -141,7 +141,7 @@ package struct Signer: Sendable {
         for submissions: [Submission], _ channel: ProtoChannel
     ) async throws -> ProtoTransactionBody {
         let genesis = try await genesis()
-        try await ClaimGuard(signer: self, genesis: genesis, channel: channel).check(submissions)
+        try await DoubleCountingGuard(signer: self, genesis: genesis, channel: channel).check(submissions)
         var body = ProtoTransactionBody()
         body.account = account.rawValue
         body.network = Data(genesis.hash.bytes)

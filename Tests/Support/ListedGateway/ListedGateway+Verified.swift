@@ -6,9 +6,9 @@ import Wire
 
 /// One of each list that verified energy has.
 extension ListedGateway {
-    var listedVerifications: [VerificationRecord] {
+    var listedVerifications: [AttestedSubmission] {
         [
-            VerificationRecord(
+            AttestedSubmission(
                 entry: LogIndex(9),
                 value: .with {
                     ($0.account, $0.project, $0.count, $0.wattHours) = (3, 104, 1, 12_000_000)
@@ -35,7 +35,7 @@ extension ListedGateway {
     var listedCertificates: [CertificateRecord] {
         [
             CertificateRecord(
-                series: SeriesID(project: ProjectID(104), vintage: 2021), first: 1,
+                series: SeriesID(project: PoolID(104), vintage: 2021), first: 1,
                 value: .with {
                     ($0.last, $0.programme, $0.number, $0.block) = (4, 3, 501, "NJ 2021")
                     $0.issued = 1_640_995_200

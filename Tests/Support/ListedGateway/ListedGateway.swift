@@ -10,7 +10,7 @@ package import Wire
 package protocol ListedGateway: LedgerGateway {
     var listedAccounts: [AccountRecord] { get }
     var listedDevices: [DeviceRecord] { get }
-    var listedProjects: [ProjectRecord] { get }
+    var listedProjects: [PoolRecord] { get }
     var listedLots: [LotRecord] { get }
     /// Newest first, as those below.
     var listedRedemptions: [RedemptionRecord] { get }
@@ -188,7 +188,7 @@ extension ListedGateway {
         _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, after: LotPosition?
     ) async throws -> ListPage<DRECRange, LotPosition> { ListPage(items: [], next: nil) }
 
-    package func reservedMonths(of projects: [ProjectID]) async throws -> [ReservedMonth] {
+    package func reservedMonths(of projects: [PoolID]) async throws -> [ReservedMonth] {
         [ReservedMonth(CivilMonth(Timestamp(1_640_995_200)), WattHours(5_000), late: .zero)]
     }
 

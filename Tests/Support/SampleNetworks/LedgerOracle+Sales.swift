@@ -35,7 +35,7 @@ extension LedgerOracle {
         }
         return open.reduce(into: [:]) { escrowed, sale in
             for range in sale.value.openSale.ranges {
-                let id = SeriesID(project: ProjectID(range.project), vintage: range.vintage)
+                let id = SeriesID(project: PoolID(range.project), vintage: range.vintage)
                 escrowed[id, default: 0] += range.last - range.first + 1
                 let lot =
                     all(.lot, ProtoLotValue.self) {

@@ -38,7 +38,7 @@ extension LedgerOracle {
                 for issue in issued.issues {
                     standing[issued.verification, default: []].append(
                         (
-                            SeriesID(project: ProjectID(issue.project), vintage: issue.vintage),
+                            SeriesID(project: PoolID(issue.project), vintage: issue.vintage),
                             issue.offset..<issue.offset + issue.length
                         ))
                 }
@@ -100,7 +100,7 @@ extension LedgerOracle {
     {
         intervals.map {
             (
-                SeriesID(project: ProjectID(value.project), vintage: $0.vintage),
+                SeriesID(project: PoolID(value.project), vintage: $0.vintage),
                 $0.offset..<$0.offset + $0.length
             )
         }
@@ -125,7 +125,7 @@ extension LedgerOracle {
     }
 
     private func id(_ interval: ProtoSeriesInterval) -> SeriesID {
-        SeriesID(project: ProjectID(interval.project), vintage: interval.vintage)
+        SeriesID(project: PoolID(interval.project), vintage: interval.vintage)
     }
 
     /// L27 to L29: money is transferred or burnt, what is offered is listed, and what a registry
@@ -139,7 +139,7 @@ extension LedgerOracle {
         var listed = auditSales()
         for (key, offer) in all(.offer, ProtoOfferValue.self) {
             let range = offer.terms.range
-            let id = SeriesID(project: ProjectID(range.project), vintage: range.vintage)
+            let id = SeriesID(project: PoolID(range.project), vintage: range.vintage)
             listed[id, default: 0] += range.last - range.first + 1
             let lot = leaves[.lot(id, first: DRECSerial(range.first))]
                 .flatMap { try? ProtoLotValue(serializedBytes: $0) }

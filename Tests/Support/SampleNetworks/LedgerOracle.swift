@@ -113,7 +113,7 @@ package final class LedgerOracle {
             for event in applied.receipt.events {
                 for issue in event.readsWithdrawn.filled {
                     let series = SeriesID(
-                        project: ProjectID(issue.project), vintage: issue.vintage)
+                        project: PoolID(issue.project), vintage: issue.vintage)
                     expect(axes[series] ?? 0 == issue.offset && issue.length < 1_000)
                     axes[series] = issue.offset + issue.length
                     filled += issue.length
@@ -187,7 +187,7 @@ package final class LedgerOracle {
         for (one, next) in zip(assignments, assignments.dropFirst())
         where one.key.word0 == next.key.word0 {
             // What is over may still lie there, and ends with its reservation.
-            let project = leaves[.project(ProjectID(one.value.project))]
+            let project = leaves[.project(PoolID(one.value.project))]
                 .flatMap { try? ProtoProjectValue(serializedBytes: $0) }
             let reservation = leaves[.reservation(LogIndex((project?.reservation ?? 1) - 1))]
                 .flatMap { try? ProtoReservationValue(serializedBytes: $0) }

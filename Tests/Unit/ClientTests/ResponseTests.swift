@@ -22,7 +22,7 @@ struct ResponseTests {
         return [
             AnyResource(.account(account)),
             AnyResource(.device(device)),
-            AnyResource(.project(ProjectID(101))),
+            AnyResource(.project(PoolID(101))),
             AnyResource(.redemption(entry)),
             AnyResource(.reservation(entry)),
             AnyResource(.review(entry)),

@@ -7,7 +7,7 @@ import Primitives
 import Testing
 import Wire
 
-private let series = SeriesID(project: ProjectID(101), vintage: 2021)
+private let series = SeriesID(project: PoolID(101), vintage: 2021)
 
 private func range(_ first: UInt64, _ last: UInt64) throws -> DRECRange {
     try #require(DRECRange(series: series, first: DRECSerial(first), last: DRECSerial(last)))

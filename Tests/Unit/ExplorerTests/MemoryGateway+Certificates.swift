@@ -30,8 +30,8 @@ extension MemoryGateway {
         project.entry = 2
         project.kind = .default
         projects = [
-            ProjectRecord(
-                id: ProjectID(101), value: project,
+            PoolRecord(
+                id: PoolID(101), value: project,
                 series: [SeriesRecord(id: MemoryGateway.series, value: series)])
         ]
         addRedemption()

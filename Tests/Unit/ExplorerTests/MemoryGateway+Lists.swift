@@ -9,7 +9,7 @@ import Wire
 extension MemoryGateway {
     var listedAccounts: [AccountRecord] { accounts }
     var listedDevices: [DeviceRecord] { devices }
-    var listedProjects: [ProjectRecord] { projects }
+    var listedProjects: [PoolRecord] { projects }
     var listedLots: [LotRecord] { lotRecords }
     var listedRedemptions: [RedemptionRecord] { redemptionRecords }
     var listedRetirements: [RetirementRecord] { retirements }

@@ -7,7 +7,7 @@ import Wire
 
 extension MemoryGateway {
     static let hostileName = "Sunrise <script>alert(\"x\")</script> & 'Sons' \u{202E}dtL"
-    static let series = SeriesID(project: ProjectID(101), vintage: 2021)
+    static let series = SeriesID(project: PoolID(101), vintage: 2021)
     static let start = Timestamp(1_637_539_200)  // 2021-11-22T00:00:00Z
     static let redemptionID = digest(0x57)
     static let pendingID = digest(0xEE)

@@ -24,7 +24,7 @@ struct MemoryGateway: ListedGateway {
     var devices: [DeviceRecord] = []
     var monthRecords: [DeviceMonthRecord] = []
     var readRecords: [ReadRecord] = []
-    var projects: [ProjectRecord] = []
+    var projects: [PoolRecord] = []
     var lotRecords: [LotRecord] = []
     var provenances: [DRECRange: ProvenanceRecord] = [:]
     var redemptionRecords: [RedemptionRecord] = []

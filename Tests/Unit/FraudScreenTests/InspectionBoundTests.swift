@@ -88,7 +88,7 @@ struct InspectionBoundTests {
         for (index, device) in fleet.enumerated() {
             frame.add(
                 InspectionFrame.Piece(
-                    series: SeriesID(project: ProjectID(1), vintage: 2026),
+                    series: SeriesID(project: PoolID(1), vintage: 2026),
                     energy: total..<total + device.wattHours, device: UInt64(index), start: 0))
             total += device.wattHours
         }

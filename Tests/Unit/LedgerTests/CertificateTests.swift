@@ -8,7 +8,7 @@ import Wire
 
 /// L5 to L8.
 struct CertificateTests {
-    private let series = SeriesID(project: ProjectID(101), vintage: 2021)
+    private let series = SeriesID(project: PoolID(101), vintage: 2021)
 
     /// 100 D-RECs, one lot, of the developer.
     private func minted() throws -> LedgerHarness {

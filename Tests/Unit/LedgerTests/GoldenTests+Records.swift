@@ -40,7 +40,7 @@ struct GoldenRecordTests {
             let before = bytes.count
             Placement(
                 series: SeriesID(
-                    project: ProjectID(random.next()), vintage: UInt32(random.below(10_000))),
+                    project: PoolID(random.next()), vintage: UInt32(random.below(10_000))),
                 offset: random.next(), length: random.next(),
                 readIndex: UInt32(random.below(5_000)),
                 start: Timestamp(random.next()), end: Timestamp(random.next())

@@ -158,7 +158,7 @@ struct KeyTests {
         var ledger = try Inhabited.network()
         let read = [SampleNetwork.history(2, "2021-12-17", "2021-12-18", 100_000)]
         try ledger.submit(read, as: Inhabited.client, by: "aggregator")
-        let series = SeriesID(project: ProjectID(102), vintage: 2021)
+        let series = SeriesID(project: PoolID(102), vintage: 2021)
         #expect(try ledger.state.series(series)?.owner == Inhabited.client)
         let beyond: [Action] = [
             profile, change(remove: ["client"]),

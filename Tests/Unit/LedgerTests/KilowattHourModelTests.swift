@@ -39,7 +39,7 @@ private struct KilowattHours {
             day = last
             guard share > 0 else { continue }
             let series = SeriesID(
-                project: ProjectID(project), vintage: UInt32(2_019 + index))
+                project: PoolID(project), vintage: UInt32(2_019 + index))
             let sum = open[series, default: 0] + share
             open[series] = sum % 1_000
             ones[series, default: []] += Array(

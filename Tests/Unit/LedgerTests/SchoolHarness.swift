@@ -205,7 +205,7 @@ extension LedgerHarness {
 
     var school: ProtoSeriesValue {
         get throws {
-            try state.series(SeriesID(project: ProjectID(School.project), vintage: 2023)) ?? .init()
+            try state.series(SeriesID(project: PoolID(School.project), vintage: 2023)) ?? .init()
         }
     }
 }

@@ -143,7 +143,7 @@ extension SchoolRun {
         #expect(
             [value.issuedWattHours, value.frozenWattHours, value.voidWattHours]
                 == [series.issued, series.frozen, series.void], "seed \(seed)")
-        let id = SeriesID(project: ProjectID(School.project), vintage: 2023)
+        let id = SeriesID(project: PoolID(School.project), vintage: 2023)
         var next = 1
         while next <= series.serials.count {
             let (first, lot) = try #require(

@@ -12,11 +12,11 @@ struct StateOverlayTests {
         let (one, two) = (random.below(3), random.below(12))
         return switch random.below(4) {
         case 0: .account(AccountID(two))
-        case 1: .series(SeriesID(project: ProjectID(one), vintage: UInt32(two)))
+        case 1: .series(SeriesID(project: PoolID(one), vintage: UInt32(two)))
         case 2: .device(DeviceID(one), effective: random.below(8) == 0 ? .max : two)
         default:
             .lot(
-                SeriesID(project: ProjectID(one), vintage: 2_021),
+                SeriesID(project: PoolID(one), vintage: 2_021),
                 first: DRECSerial(random.below(8) == 0 ? .max : two))
         }
     }

@@ -8,7 +8,7 @@ import Wire
 
 /// L13 and L30.
 struct WithdrawalTests {
-    private let series = SeriesID(project: ProjectID(101), vintage: 2021)
+    private let series = SeriesID(project: PoolID(101), vintage: 2021)
 
     private func network() throws -> LedgerHarness {
         try Inhabited.network(parameters: GenesisDocument.newParameters)

@@ -22,7 +22,7 @@ extension SampleGateway {
     }
 
     var listedDevices: [DeviceRecord] { records.devices }
-    var listedProjects: [ProjectRecord] { [records.project] }
+    var listedProjects: [PoolRecord] { [records.project] }
     var listedLots: [LotRecord] { records.lots }
     var listedRedemptions: [RedemptionRecord] { [records.redemption] }
     var listedRetirements: [RetirementRecord] { records.retirements }

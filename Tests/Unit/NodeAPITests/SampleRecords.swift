@@ -14,7 +14,7 @@ struct SampleRecords: Sendable {
     static let pending = digest(0xaa)
     static let publicKey = PublicKey(bytes: [UInt8](repeating: 0x44, count: 32))
 
-    let series = SeriesID(project: ProjectID(101), vintage: 2021)
+    let series = SeriesID(project: PoolID(101), vintage: 2021)
 
     var accounts: [AccountRecord] {
         (1...3).map { number in
@@ -68,7 +68,7 @@ struct SampleRecords: Sendable {
         }
     }
 
-    var project: ProjectRecord {
+    var project: PoolRecord {
         var value = ProtoProjectValue()
         value.owner = 2
         value.country = "ZAF"
@@ -78,8 +78,8 @@ struct SampleRecords: Sendable {
         totals.active = 8
         totals.redeemed = 2
         totals.owner = 2
-        return ProjectRecord(
-            id: ProjectID(101), value: value, series: [SeriesRecord(id: series, value: totals)])
+        return PoolRecord(
+            id: PoolID(101), value: value, series: [SeriesRecord(id: series, value: totals)])
     }
 
     func range(_ first: UInt64, _ last: UInt64) -> DRECRange? {

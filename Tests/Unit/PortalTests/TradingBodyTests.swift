@@ -48,7 +48,7 @@ struct TradingBodyTests {
             (#"{"country": "KEN", "madeIn": "IND"}"#, "Send either country or madeIn, not both."),
         ])
     func malformed(json: String, detail: String) {
-        let problem = #expect(throws: PartnerProblem.self) { try body(.transfer, json) }
+        let problem = #expect(throws: TokenProblem.self) { try body(.transfer, json) }
         #expect(problem?.detail == detail)
     }
 

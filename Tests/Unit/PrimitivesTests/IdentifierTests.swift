@@ -58,7 +58,7 @@ struct IdentifierTests {
 
     @Test("a range is never empty, and its energy fits in 64 bits")
     func ranges() throws {
-        let series = SeriesID(project: ProjectID(101), vintage: 2021)
+        let series = SeriesID(project: PoolID(101), vintage: 2021)
         func range(_ first: UInt64, _ last: UInt64) -> DRECRange? {
             DRECRange(series: series, first: DRECSerial(first), last: DRECSerial(last))
         }

@@ -29,7 +29,7 @@ extension ChainAccess {
             limit: limit, at: time)
     }
 
-    func projects(after: ProjectID?, limit: Int) throws -> [ProjectRecord] {
+    func projects(after: PoolID?, limit: Int) throws -> [PoolRecord] {
         try items(behind: after?.rawValue, limit: limit)
     }
 

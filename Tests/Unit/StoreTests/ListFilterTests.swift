@@ -82,7 +82,7 @@ struct ListFilterTests {
         }
         for offTaker in [ProtoOffTaker.industrial, .residential, .community, .school] {
             for kind in [nil, ProtoDeviceKind.rooftop, .miniGrid, .irrigationPump] {
-                for series in [nil, SeriesID(project: ProjectID(101), vintage: 2021)] {
+                for series in [nil, SeriesID(project: PoolID(101), vintage: 2021)] {
                     var filter = WantedLots()
                     filter.offTaker = offTaker
                     filter.deviceKind = kind
@@ -99,7 +99,7 @@ struct ListFilterTests {
         let directory = try Directory()
         let chain = try VariedChain.make(directory)
         var filter = WantedLots()
-        filter.series = SeriesID(project: ProjectID(101), vintage: 2021)
+        filter.series = SeriesID(project: PoolID(101), vintage: 2021)
         filter.vintage = 2020
         let page = try chain.store.readNow {
             try $0.list(filter.query, limit: 9, at: VariedChain.now)
@@ -195,7 +195,7 @@ struct ListFilterTests {
                     .accountKind: .one(of: ProtoAccountKind.auditor), .accountStatus: active,
                 ]) == [])
             func projects(_ conditions: [Facet: FilterValue] = [:]) throws -> [UInt64] {
-                let query = ListQuery<ProjectRecord>(conditions)
+                let query = ListQuery<PoolRecord>(conditions)
                 return try Self.all {
                     try access.list(query, behind: $0, limit: 1, at: VariedChain.now)
                 }.map(\.id.rawValue)
@@ -321,7 +321,7 @@ struct ListFilterTests {
                 #expect(trades.items.count == 3)
                 var wanted = WantedLots()
                 for _ in 0..<2 {
-                    let series = SeriesID(project: ProjectID(far), vintage: .max)
+                    let series = SeriesID(project: PoolID(far), vintage: .max)
                     let position = LotPosition(
                         series: series, serial: DRECSerial(DRECRange.maximumSerial))
                     let page = try access.list(

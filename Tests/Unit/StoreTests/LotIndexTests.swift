@@ -72,14 +72,14 @@ struct LotIndexTests {
                     }
                 }
             }
-            let other = SeriesID(project: ProjectID(101), vintage: 2020)
+            let other = SeriesID(project: PoolID(101), vintage: 2020)
             #expect(
                 try access.lots(
                     owner: AccountID(SampleNetwork.buyer), status: .active, series: other,
                     after: nil, limit: 9
                 ).isEmpty)
             // A beginning within a lot, and one behind all of them.
-            let series = SeriesID(project: ProjectID(101), vintage: 2021)
+            let series = SeriesID(project: PoolID(101), vintage: 2021)
             let within = try #require(
                 DRECRange(series: series, first: DRECSerial(2_100), last: DRECSerial(2_100)))
             let behind = try access.lots(

@@ -47,7 +47,7 @@ struct ProofTests {
             #expect(count == chain.replica.tree.leafCount)
             for key in [
                 StateKey.account(AccountID(9_999)),
-                .lot(SeriesID(project: ProjectID(101), vintage: 1), first: DRECSerial(1)),
+                .lot(SeriesID(project: PoolID(101), vintage: 1), first: DRECSerial(1)),
                 StateKey(.key, 1, 2, 3, 4),
             ] {
                 let proof = try access.stateProof(for: key)

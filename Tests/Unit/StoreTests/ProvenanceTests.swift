@@ -10,7 +10,7 @@ import SwiftProtobuf
 import Testing
 import Wire
 
-private let series = SeriesID(project: ProjectID(101), vintage: 2021)
+private let series = SeriesID(project: PoolID(101), vintage: 2021)
 
 private func range(_ first: UInt64, _ last: UInt64) throws -> DRECRange {
     try #require(
@@ -147,7 +147,7 @@ struct ProvenanceTests {
                 try access.provenance(of: try range(1, DRECRange.maximumSerial)) == nil)
             let none = try #require(
                 DRECRange(
-                    series: SeriesID(project: ProjectID(.max), vintage: .max),
+                    series: SeriesID(project: PoolID(.max), vintage: .max),
                     first: DRECSerial(1), last: DRECSerial(1)))
             #expect(try access.provenance(of: none) == nil)
         }
@@ -241,7 +241,7 @@ struct ProvenanceTests {
             for year in [2021, 2022] as [UInt32] {
                 let part = try #require(
                     DRECRange(
-                        series: SeriesID(project: ProjectID(101), vintage: year),
+                        series: SeriesID(project: PoolID(101), vintage: year),
                         first: DRECSerial(1), last: DRECSerial(20)))
                 let record = try #require(try access.provenance(of: part))
                 #expect(record.sources.map(\.read.energy.rawValue) == [40_001])

@@ -57,7 +57,7 @@ struct QueryTests {
                     == [1, 3, 9, 10, 11])
             #expect(try serials(nil, .redeemed) == [6...7])
             #expect(try serials(99).isEmpty)
-            let other = SeriesID(project: ProjectID(101), vintage: 2020)
+            let other = SeriesID(project: PoolID(101), vintage: 2020)
             #expect(
                 try access.lots(owner: nil, status: nil, series: other, after: nil, limit: 9)
                     .isEmpty)
@@ -114,7 +114,7 @@ struct QueryTests {
                     try access.accounts(after: last?.id, limit: limit)
                 }
                 #expect(accounts.map(\.id.rawValue) == [1, 2, 3])
-                let projects: [ProjectRecord] = try pages(limit: limit) { last, limit in
+                let projects: [PoolRecord] = try pages(limit: limit) { last, limit in
                     try access.projects(after: last?.id, limit: limit)
                 }
                 #expect(projects.map(\.id.rawValue) == [101])
@@ -159,7 +159,7 @@ struct QueryTests {
         try chain.store.readNow { access in
             for far in [UInt64.max, .max - 1, 1 << 63, 1 << 63 - 1] as [UInt64] {
                 #expect(try access.accounts(after: AccountID(far), limit: 9).isEmpty)
-                #expect(try access.projects(after: ProjectID(far), limit: 9).isEmpty)
+                #expect(try access.projects(after: PoolID(far), limit: 9).isEmpty)
                 #expect(
                     try access.devices(of: nil, after: DeviceID(far), limit: 9, at: now).isEmpty)
                 let beyond = try access.devices(
@@ -188,7 +188,7 @@ struct QueryTests {
             let last = DRECSerial(DRECRange.maximumSerial)
             let far = try #require(
                 DRECRange(
-                    series: SeriesID(project: ProjectID(.max), vintage: .max), first: last,
+                    series: SeriesID(project: PoolID(.max), vintage: .max), first: last,
                     last: last))
             #expect(
                 try access.lots(owner: nil, status: nil, series: nil, after: far, limit: 9)

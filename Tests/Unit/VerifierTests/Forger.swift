@@ -68,7 +68,7 @@ struct Forger {
                 entry: read.entry, position: read.position,
                 placement: Placement(
                     series: SeriesID(
-                        project: ProjectID(number(place, 0)),
+                        project: PoolID(number(place, 0)),
                         vintage: UInt32(number(place, 8, 4))),
                     offset: number(place, 12), length: number(place, 20),
                     readIndex: UInt32(number(place, 28, 4)),

@@ -92,7 +92,7 @@ struct ForgeryTests {
             try $0.change(ProtoLotValue.self, lot(2)) { $0.last = 1 }
         },
         Defect(name: "a lot of a project that there cannot be", step: .state) {
-            let none = SeriesID(project: ProjectID(100), vintage: 2021)
+            let none = SeriesID(project: PoolID(100), vintage: 2021)
             $0.leaves[.lot(none, first: DRECSerial(1))] = $0.leaves[lot(1)]
         },
     ]

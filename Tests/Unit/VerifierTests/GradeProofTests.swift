@@ -99,7 +99,7 @@ struct GradeProofTests {
             (
                 "a pool that claims to be attested",
                 {
-                    try $0.change(ProtoProjectValue.self, .project(ProjectID(102))) {
+                    try $0.change(ProtoProjectValue.self, .project(PoolID(102))) {
                         $0.grade = .attested
                     }
                 }

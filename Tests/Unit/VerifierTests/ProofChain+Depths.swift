@@ -67,7 +67,7 @@ extension ProofChain {
 
     /// All D-RECs of a series; nil if it has none.
     func minted(_ project: UInt64, _ vintage: UInt32) throws -> DRECRange? {
-        let series = SeriesID(project: ProjectID(project), vintage: vintage)
+        let series = SeriesID(project: PoolID(project), vintage: vintage)
         let energy = try store.readNow { try $0.series(series)?.issuedWattHours ?? 0 }
         return DRECRange(series: series, first: DRECSerial(1), last: DRECSerial(energy / 1_000))
     }

@@ -212,7 +212,7 @@ extension AttestedChain {
     /// D-RECs of the school's year.
     var minted: UInt64 {
         get throws {
-            let id = SeriesID(project: ProjectID(AttestedChain.project), vintage: 2021)
+            let id = SeriesID(project: PoolID(AttestedChain.project), vintage: 2021)
             return try chain.store.readNow { try $0.series(id)?.issuedWattHours ?? 0 } / 1_000
         }
     }

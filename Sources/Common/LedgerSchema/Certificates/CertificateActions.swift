@@ -158,7 +158,7 @@ package enum CertificateEvents {
 
     static let issue = Fields<ProtoSeriesIssue>("SeriesIssue") {
         Field("series", "Series", .series) {
-            SeriesID(project: ProjectID($0.project), vintage: $0.vintage)
+            SeriesID(project: PoolID($0.project), vintage: $0.vintage)
         }
         Field("offsetWattHours", "From", .wattHours) { $0.offset }
         Field("wattHours", "Energy", .wattHours) { $0.length }

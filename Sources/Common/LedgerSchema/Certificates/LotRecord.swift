@@ -67,7 +67,7 @@ package struct LotPosition: Hashable, Comparable, Sendable, CustomStringConverti
             let serial = UInt64(decimal: parts[2]), serial <= DRECRange.maximumSerial
         else { return nil }
         self.init(
-            series: SeriesID(project: ProjectID(project), vintage: vintage),
+            series: SeriesID(project: PoolID(project), vintage: vintage),
             serial: DRECSerial(serial))
     }
 

@@ -10,7 +10,7 @@ package indirect enum FieldValue: Sendable {
     case absent
     case account(AccountID)
     case device(DeviceID)
-    case project(ProjectID)
+    case project(PoolID)
     case series(SeriesID)
     /// As it travels: it may name no range.
     case drecs(ProtoRange)

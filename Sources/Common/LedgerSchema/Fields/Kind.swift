@@ -19,7 +19,7 @@ package struct Kind<Value>: Sendable {
 extension Kind where Value == UInt64 {
     package static var account: Kind { Kind(.account) { .account(AccountID($0)) } }
     package static var device: Kind { Kind(.device) { .device(DeviceID($0)) } }
-    package static var project: Kind { Kind(.project) { .project(ProjectID($0)) } }
+    package static var project: Kind { Kind(.project) { .project(PoolID($0)) } }
     package static var entry: Kind { Kind(.entry) { .entry(LogIndex($0)) } }
     package static var block: Kind { Kind(.block) { .block(Height($0)) } }
     package static var time: Kind { Kind(.time) { .time(Timestamp($0)) } }

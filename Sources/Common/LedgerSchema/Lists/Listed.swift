@@ -107,7 +107,7 @@ extension NumberedItem {
         switch numbers {
         case .accounts: AccountID(position).description
         case .devices: DeviceID(position).description
-        case .projects: ProjectID(position).description
+        case .projects: PoolID(position).description
         case .entries, .leaves: String(position)
         }
     }
@@ -137,7 +137,7 @@ package protocol RecordReader {
     func transaction(at entry: LogIndex) throws -> TransactionRecord?
     /// A device as it is now.
     func device(_ id: DeviceID) throws -> DeviceRecord?
-    func project(_ id: ProjectID) throws -> ProjectRecord?
+    func project(_ id: PoolID) throws -> PoolRecord?
     /// The facts about a lot beyond its status.
     func findings(about lot: LotRecord) throws -> [Standing.Fact]
     /// The D-RECs that an entry retired because their registry had; nil if there are none.

@@ -140,7 +140,7 @@ package struct VerifiedEnergy: Described {
     package static let limit = 100
 
     package let isAttested: Bool
-    package let verifications: [VerificationRecord]
+    package let verifications: [AttestedSubmission]
     /// Wh that lack standing evidence.
     package let frozenWattHours: UInt64
     package let certificates: [CertificateRecord]
@@ -152,7 +152,7 @@ package struct VerifiedEnergy: Described {
     package let isTruncated: Bool
 
     package init(
-        isAttested: Bool, verifications: [VerificationRecord], frozenWattHours: UInt64,
+        isAttested: Bool, verifications: [AttestedSubmission], frozenWattHours: UInt64,
         certificates: [CertificateRecord], freezes: [FreezeRecord] = [],
         cancellations: [CancellationRecord] = []
     ) {
@@ -167,7 +167,7 @@ package struct VerifiedEnergy: Described {
 
     package static let fields = Fields<VerifiedEnergy>("VerifiedEnergy") {
         Field("attested", "Attested", .flag) { $0.isAttested }
-        Field("verifications", "Verified by", .list(.record(VerificationRecord.fields))) {
+        Field("verifications", "Verified by", .list(.record(AttestedSubmission.fields))) {
             $0.verifications
         }
         Field("frozenWattHours", "Lacks evidence", .wattHours) { $0.frozenWattHours }

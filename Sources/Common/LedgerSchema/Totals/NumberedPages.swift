@@ -29,9 +29,9 @@ package protocol NumberedPages: StateReader {
     /// The reservations that the accounts made or were asked for, newest first.
     func reservations(of scope: TotalsQuery, rows: Range<Int>) throws
         -> (items: [LogIndex], total: Int)
-    func reservedMonths(of projects: [ProjectID]) throws -> [ReservedMonth]
+    func reservedMonths(of projects: [PoolID]) throws -> [ReservedMonth]
     /// The entries that issued energy to projects, newest first, with one window for each device.
-    func deliveries(to projects: [ProjectID], rows: Range<Int>) throws
+    func deliveries(to projects: [PoolID], rows: Range<Int>) throws
         -> (items: [(entry: LogIndex, devices: [ReadWindow])], total: Int)
 }
 

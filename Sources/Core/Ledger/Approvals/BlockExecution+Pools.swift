@@ -12,14 +12,14 @@ extension StateKey {
 extension BlockExecution {
     /// The pool with the owner, country and reservation of a declared one, for the book's grade.
     /// It is created by its first energy.
-    mutating func pool(like declared: ProjectID, _ book: inout EnergyBook) throws -> ProjectID {
+    mutating func pool(like declared: PoolID, _ book: inout EnergyBook) throws -> PoolID {
         guard book.grade != .declared else { return declared }
         let key: EnergyBook.GradedPool = EnergyBook.GradedPool(like: declared, grade: book.grade)
         if let known = book.pools[key] { return known }
         guard let value = try state.message(ProtoProjectValue.self, for: .project(declared)) else {
             throw CorruptStateError(key: .project(declared))
         }
-        let pool: ProjectID =
+        let pool: PoolID =
             try value.reservation == 0
             ? ownPool(like: value, grade: book.grade) : reservedPool(like: value, &book)
         book.pools[key] = pool
@@ -27,32 +27,32 @@ extension BlockExecution {
     }
 
     private mutating func ownPool(like value: ProtoProjectValue, grade: ProtoGrade) throws
-        -> ProjectID
+        -> PoolID
     {
         let owner: AccountID = AccountID(value.owner)
         let key: StateKey = .pool(
             of: owner, in: try country(value.country, "country"), grade: grade)
         if let known = try state.message(ProtoReferenceValue.self, for: key) {
-            return ProjectID(known.number)
+            return PoolID(known.number)
         }
-        let pool: ProjectID = try createProject(
+        let pool: PoolID = try createProject(
             of: owner, in: value.country, kind: .default, grade: grade)
         set(reference(to: pool.rawValue), for: key)
         return pool
     }
 
     private mutating func reservedPool(like value: ProtoProjectValue, _ book: inout EnergyBook)
-        throws -> ProjectID
+        throws -> PoolID
     {
         let entry: LogIndex = LogIndex(value.reservation - 1)
         for number in book.reservations[entry]?.value.projects ?? [] {
             let other: ProtoProjectValue? = try state.message(
-                ProtoProjectValue.self, for: .project(ProjectID(number)))
+                ProtoProjectValue.self, for: .project(PoolID(number)))
             if other?.country == value.country, other?.grade == book.grade {
-                return ProjectID(number)
+                return PoolID(number)
             }
         }
-        let pool: ProjectID = try createProject(
+        let pool: PoolID = try createProject(
             of: AccountID(value.owner), in: value.country, kind: .reservation, for: entry,
             grade: book.grade)
         book.reservations[entry]?.add(pool)

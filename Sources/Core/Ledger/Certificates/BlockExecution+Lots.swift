@@ -101,9 +101,9 @@ extension BlockExecution {
 extension DRECRange {
     /// Nil where the message names no range.
     package init?(_ proto: ProtoRange) {
-        guard proto.project >= ProjectID.first.rawValue else { return nil }
+        guard proto.project >= PoolID.first.rawValue else { return nil }
         self.init(
-            series: SeriesID(project: ProjectID(proto.project), vintage: proto.vintage),
+            series: SeriesID(project: PoolID(proto.project), vintage: proto.vintage),
             first: DRECSerial(proto.first), last: DRECSerial(proto.last))
     }
 }

@@ -87,7 +87,7 @@ extension BlockExecution {
     ) throws {
         var book = EnergyBook(owner: owner, submitted: submitted)
         var projects = DefaultProjects()
-        var latest: (device: DeviceID, project: ProjectID, assignments: [Assignment])?
+        var latest: (device: DeviceID, project: PoolID, assignments: [Assignment])?
         let vintages = try vintages(of: windows, skipping: grades.unplaced)
         placements.reserveCapacity(windows.count)
         for (row, window) in windows.enumerated()
@@ -227,14 +227,14 @@ extension BlockExecution {
     /// What was looked up about one owner's devices.
     struct DefaultProjects {
         fileprivate var countries: [DeviceID: String] = [:]
-        fileprivate var projects: [String: ProjectID] = [:]
+        fileprivate var projects: [String: PoolID] = [:]
     }
 
     /// The default project of the owner in the device's country.
     func project(
         of device: DeviceID, owner: AccountID, _ intake: ReadIntake?,
         known: inout DefaultProjects
-    ) throws -> ProjectID {
+    ) throws -> PoolID {
         var name = intake?.country(of: device) ?? known.countries[device]
         if name == nil {
             name = try state.lastRevision(of: device)?.value.details.country
@@ -246,8 +246,8 @@ extension BlockExecution {
         guard let reference = try state.message(ProtoReferenceValue.self, for: key) else {
             throw Refusal(.deviceForeign, "device")
         }
-        known.projects[name] = ProjectID(reference.number)
-        return ProjectID(reference.number)
+        known.projects[name] = PoolID(reference.number)
+        return PoolID(reference.number)
     }
 }
 

@@ -228,6 +228,6 @@ private struct LotSums {
 
 extension ProtoLotRecord {
     fileprivate var series: SeriesID {
-        SeriesID(project: ProjectID(range.project), vintage: range.vintage)
+        SeriesID(project: PoolID(range.project), vintage: range.vintage)
     }
 }

@@ -275,8 +275,8 @@ extension BlockExecution {
     mutating func createProject(
         of owner: AccountID, in country: String, kind: ProtoProjectKind,
         for reservation: LogIndex? = nil, grade: ProtoGrade = .unspecified
-    ) throws -> ProjectID {
-        let project = ProjectID(try take(\.nextProject))
+    ) throws -> PoolID {
+        let project = PoolID(try take(\.nextProject))
         var value = ProtoProjectValue()
         value.owner = owner.rawValue
         value.country = country

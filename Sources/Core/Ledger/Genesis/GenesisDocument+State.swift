@@ -33,7 +33,7 @@ extension GenesisDocument {
         var counters = ProtoCountersValue()
         counters.nextAccount = (accounts.max() ?? .initiative).rawValue + 1
         counters.nextDevice = 1
-        counters.nextProject = ProjectID.first.rawValue
+        counters.nextProject = PoolID.first.rawValue
         state.set(counters.canonicalBytes, for: .counters)
         return state
     }

@@ -145,7 +145,7 @@ extension BlockExecution {
     ) throws -> [Placement] {
         var offsets: [SeriesID: UInt64] = [:]
         for place in intake.places {
-            let series = SeriesID(project: ProjectID(place.project), vintage: place.vintage)
+            let series = SeriesID(project: PoolID(place.project), vintage: place.vintage)
             offsets[series] = place.offset
         }
         var projects = DefaultProjects()
@@ -162,7 +162,7 @@ extension BlockExecution {
                     let energy = part.energy(from: from, to: to)
                     guard energy > 0 else { return }
                     let series = SeriesID(
-                        project: reserved == 0 ? own : ProjectID(reserved), vintage: part.vintage)
+                        project: reserved == 0 ? own : PoolID(reserved), vintage: part.vintage)
                     guard let offset = offsets[series] else {
                         throw Refusal(.submissionUnknown, "entry")
                     }

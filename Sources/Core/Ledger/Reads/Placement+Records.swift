@@ -23,7 +23,7 @@ extension Placement {
             }
             return Placement(
                 series: SeriesID(
-                    project: ProjectID(number(at: 0)), vintage: UInt32(number(at: 8, 4))),
+                    project: PoolID(number(at: 0)), vintage: UInt32(number(at: 8, 4))),
                 offset: number(at: 12), length: number(at: 20),
                 readIndex: UInt32(number(at: 28, 4)),
                 start: Timestamp(number(at: 32)), end: Timestamp(number(at: 40)))

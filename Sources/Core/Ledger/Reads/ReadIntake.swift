@@ -156,7 +156,7 @@ struct ReadIntake {
     /// Whether attestors vouch for it: then it is of one attested project, and of nothing else.
     let isEvidence: Bool
     /// That project, as the first row tells it.
-    var project: ProjectID?
+    var project: PoolID?
     /// Whether the rows replace others, and so must state their windows and energy (L33).
     var isCorrection = false
     /// The time and the energy of the replaced rows, less that of unsigned replacements so far.

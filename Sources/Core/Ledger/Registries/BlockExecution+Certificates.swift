@@ -11,7 +11,7 @@ extension BlockExecution {
         try requireNoDebt(of: id, "account")
         let range = try eacs(action.project, action.vintage, action.first, action.last)
         let programme = try requireProgramme(action.programme, "programme")
-        let project = ProjectID(action.project)
+        let project = PoolID(action.project)
         guard let value = try state.message(ProtoProjectValue.self, for: .project(project)) else {
             throw Refusal(.seriesUnknown, "project")
         }
@@ -37,9 +37,9 @@ extension BlockExecution {
     private func eacs(
         _ project: UInt64, _ vintage: UInt32, _ first: UInt64, _ last: UInt64
     ) throws -> DRECRange {
-        guard first <= last, project >= ProjectID.first.rawValue,
+        guard first <= last, project >= PoolID.first.rawValue,
             let range = DRECRange(
-                series: SeriesID(project: ProjectID(project), vintage: vintage),
+                series: SeriesID(project: PoolID(project), vintage: vintage),
                 eacs: first...last)
         else { throw Refusal(.rangeInvalid, "last") }
         return range

@@ -6,7 +6,7 @@ package import Wire
 package struct Assignment {
     package internal(set) var start: UInt64
     package internal(set) var end: UInt64
-    let project: ProjectID
+    let project: PoolID
     package let reservation: LogIndex
     /// Whether start and end mean the device's own midnights (L38).
     let hasLocalDays: Bool
@@ -16,7 +16,7 @@ extension StateReader {
     /// The assignments of a device, ascending, as far as their reservations go.
     package func assignments(of device: DeviceID) throws -> [Assignment] {
         try givenTimes(of: device).compactMap { start, given in
-            let project = ProjectID(given.project)
+            let project = PoolID(given.project)
             return try reservation(of: project).map {
                 Assignment(
                     start: start, end: min(given.end, $0.value?.terms.end ?? 0), project: project,
@@ -44,7 +44,7 @@ extension StateReader {
 
     /// Nil where the project is not a reservation's.
     package func reservation(
-        of project: ProjectID
+        of project: PoolID
     ) throws -> (entry: LogIndex, value: ProtoReservationValue?)? {
         guard let owner = try message(ProtoProjectValue.self, for: .project(project)),
             owner.reservation > 0

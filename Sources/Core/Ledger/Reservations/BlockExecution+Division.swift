@@ -7,7 +7,7 @@ extension BlockExecution {
     /// Places one year's part of a window: cut where assignments begin and end, and at the second
     /// that completes a reservation's last D-REC.
     mutating func divide(
-        _ part: ReadWindow.YearPart, of row: Int, lasting seconds: UInt64, own: ProjectID,
+        _ part: ReadWindow.YearPart, of row: Int, lasting seconds: UInt64, own: PoolID,
         _ assignments: [Assignment], _ book: inout EnergyBook
     ) throws {
         let inner = assignments.flatMap { [$0.start, $0.end] }
@@ -49,7 +49,7 @@ extension BlockExecution {
     }
 
     private mutating func series(
-        like declared: ProjectID, _ vintage: UInt32, _ book: inout EnergyBook
+        like declared: PoolID, _ vintage: UInt32, _ book: inout EnergyBook
     ) throws -> SeriesID {
         SeriesID(project: try pool(like: declared, &book), vintage: vintage)
     }

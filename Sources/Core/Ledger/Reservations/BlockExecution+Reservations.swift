@@ -74,7 +74,7 @@ extension BlockExecution {
         let devices = try DeviceRanges(
             action.devices, "devices", limit: UInt64(LedgerLimits.devicesPerTransaction))
         let asked = reservation.devices
-        var projects: [String: ProjectID] = [:]
+        var projects: [String: PoolID] = [:]
         for device in devices.devices {
             guard asked.contains(device) else {
                 throw Refusal(.deviceNotAsked, "devices", "\(device)")
@@ -93,7 +93,7 @@ extension BlockExecution {
 
     /// The device's energy of the reservation's time goes to its project.
     private mutating func give(
-        _ device: DeviceID, to project: ProjectID, _ terms: ProtoReserve
+        _ device: DeviceID, to project: PoolID, _ terms: ProtoReserve
     ) throws {
         var baseline = try state.baseline(of: device)
         if baseline.assignedUntil > 0 {
@@ -138,11 +138,11 @@ extension BlockExecution {
     /// A reservation has a project in each country of its devices, which belongs to the buyer.
     private mutating func project(
         of entry: LogIndex, in country: String, _ reservation: inout ProtoReservationValue,
-        _ known: inout [String: ProjectID]
-    ) throws -> ProjectID {
+        _ known: inout [String: PoolID]
+    ) throws -> PoolID {
         if let project = known[country] { return project }
         for number in reservation.projects {
-            let project = ProjectID(number)
+            let project = PoolID(number)
             let value = try state.message(ProtoProjectValue.self, for: .project(project))
             if let value, value.grade == .unspecified { known[value.country] = project }
         }

@@ -14,7 +14,7 @@ struct EnergyBook {
             isChanged = isChanged || count > 0
         }
 
-        mutating func add(_ pool: ProjectID) {
+        mutating func add(_ pool: PoolID) {
             value.projects.append(pool.rawValue)
             isChanged = true
         }
@@ -26,7 +26,7 @@ struct EnergyBook {
     }
 
     struct GradedPool: Hashable {
-        let like: ProjectID
+        let like: PoolID
         let grade: ProtoGrade
     }
 
@@ -41,7 +41,7 @@ struct EnergyBook {
     var routes = IntakeRoutes()
     /// Of the row that is being placed.
     var grade: ProtoGrade = .declared
-    var pools: [GradedPool: ProjectID] = [:]
+    var pools: [GradedPool: PoolID] = [:]
 
     init(owner: AccountID, submitted: Timestamp) {
         self.owner = owner
@@ -75,7 +75,7 @@ struct IntakeRoutes {
     private(set) var all: [ProtoIntakeRoute] = []
 
     /// - Parameter project: nil for the owner's declared pool.
-    mutating func note(_ project: ProjectID?, row: Int, from: UInt64) {
+    mutating func note(_ project: PoolID?, row: Int, from: UInt64) {
         let number = project?.rawValue ?? 0
         guard all.last?.project ?? 0 != number else { return }
         var route = ProtoIntakeRoute()

@@ -281,7 +281,7 @@ extension StateKey {
 
     package static func baseline(_ id: DeviceID) -> StateKey { StateKey(.baseline, id.rawValue) }
 
-    package static func project(_ id: ProjectID) -> StateKey { StateKey(.project, id.rawValue) }
+    package static func project(_ id: PoolID) -> StateKey { StateKey(.project, id.rawValue) }
 
     package static func defaultProject(of owner: AccountID, in country: CountryCode) -> StateKey {
         StateKey(.defaultProject, owner.rawValue, country.word)
@@ -382,7 +382,7 @@ extension StateKey {
 
     /// The series that a series, segment, lot or frozen key belongs to.
     package var series: SeriesID {
-        SeriesID(project: ProjectID(word0), vintage: UInt32(truncatingIfNeeded: word1))
+        SeriesID(project: PoolID(word0), vintage: UInt32(truncatingIfNeeded: word1))
     }
 }
 

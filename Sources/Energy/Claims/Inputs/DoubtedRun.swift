@@ -19,7 +19,7 @@ package struct DoubtedRun: Codable, Equatable, Sendable {
         last = range.last.rawValue
     }
 
-    var series: SeriesID { SeriesID(project: ProjectID(project), vintage: vintage) }
+    var series: SeriesID { SeriesID(project: PoolID(project), vintage: vintage) }
     var energy: Range<UInt64> { (first - 1) * WattHours.perDREC..<last * WattHours.perDREC }
 
     fileprivate var isValid: Bool {

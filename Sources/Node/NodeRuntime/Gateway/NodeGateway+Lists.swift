@@ -43,7 +43,7 @@ extension NodeGateway {
         }
     }
 
-    package func reservedMonths(of projects: [ProjectID]) async throws -> [ReservedMonth] {
+    package func reservedMonths(of projects: [PoolID]) async throws -> [ReservedMonth] {
         try await read { try $0.reservedMonths(of: projects) }
     }
 

@@ -151,7 +151,7 @@ extension ChainAccess {
         if let counters = try message(ProtoCountersValue.self, for: .counters) {
             totals.accounts = counters.nextAccount - 1
             totals.devices = counters.nextDevice - 1
-            totals.projects = counters.nextProject - ProjectID.first.rawValue
+            totals.projects = counters.nextProject - PoolID.first.rawValue
         }
         return totals
     }

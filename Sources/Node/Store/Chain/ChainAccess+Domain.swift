@@ -86,7 +86,7 @@ extension ChainAccess {
             entry: LogIndex(unsigned(row[5])), row: row[6])
     }
 
-    package func project(_ id: ProjectID) throws -> ProjectRecord? {
+    package func project(_ id: PoolID) throws -> PoolRecord? {
         guard let value = try message(ProtoProjectValue.self, for: .project(id)) else {
             return nil
         }
@@ -99,7 +99,7 @@ extension ChainAccess {
             record.faults = try faults(of: record.id, record.value)
             return record
         }
-        return ProjectRecord(id: id, value: value, series: series)
+        return PoolRecord(id: id, value: value, series: series)
     }
 
     func lotRecord(_ key: StateKey, _ value: ProtoLotValue) -> LotRecord? {

@@ -19,7 +19,7 @@ extension ChainAccess {
                 """, arguments: [limit, Int64(clamping: number)])
         return try rows.enumerated().map { index, row in
             let series = SeriesID(
-                project: ProjectID(unsigned(row[0])),
+                project: PoolID(unsigned(row[0])),
                 vintage: UInt32(truncatingIfNeeded: unsigned(row[1])))
             guard
                 let later = DRECRange(

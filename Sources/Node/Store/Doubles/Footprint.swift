@@ -51,7 +51,7 @@ struct Footprint {
             places = frozen.intervals.map { ($0.project, $0.vintage, $0.offset, $0.length) }
         }
         for (project, vintage, offset, length) in places where length > 0 {
-            let series = SeriesID(project: ProjectID(project), vintage: vintage)
+            let series = SeriesID(project: PoolID(project), vintage: vintage)
             energy[series, default: []].append(offset..<offset + length)
         }
     }

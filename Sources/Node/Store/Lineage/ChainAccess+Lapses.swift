@@ -67,7 +67,7 @@ extension ChainAccess {
                         ])
                 }
             case .certificatesMoved(let moved):
-                let series = SeriesID(project: ProjectID(moved.project), vintage: moved.vintage)
+                let series = SeriesID(project: PoolID(moved.project), vintage: moved.vintage)
                 let key = StateKey.certificate(series, first: moved.first)
                 if moved.status == .issued {
                     anchors[key] = (body.anchorCertificates.block, body.anchorCertificates.number)

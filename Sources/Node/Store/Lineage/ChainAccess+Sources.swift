@@ -40,7 +40,7 @@ extension ChainAccess {
                 """)
         while let row = try rows.next() {
             let series = SeriesID(
-                project: ProjectID(unsigned(row[0])),
+                project: PoolID(unsigned(row[0])),
                 vintage: UInt32(truncatingIfNeeded: unsigned(row[1])))
             try sources.add(
                 unsigned(row[2]), unsigned(row[3]), of: series, from: unsigned(row[4]),

@@ -68,7 +68,7 @@ extension ChainAccess {
             db, sql: "SELECT project, vintage, first, last FROM suspended_run \(condition)"
         ).compactMap { row in
             DRECRange(
-                series: SeriesID(project: ProjectID(unsigned(row[0])), vintage: row[1]),
+                series: SeriesID(project: PoolID(unsigned(row[0])), vintage: row[1]),
                 first: DRECSerial(unsigned(row[2])), last: DRECSerial(unsigned(row[3])))
         }
     }
@@ -241,7 +241,7 @@ extension AppliedTransaction {
         for case .energyFrozen(let frozen)? in receipt.events.lazy.map(\.event) {
             ranges += frozen.intervals.compactMap {
                 DRECRange(
-                    series: SeriesID(project: ProjectID($0.project), vintage: $0.vintage),
+                    series: SeriesID(project: PoolID($0.project), vintage: $0.vintage),
                     touching: $0.offset..<$0.offset + $0.length)
             }
         }

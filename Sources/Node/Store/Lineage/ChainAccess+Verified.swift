@@ -64,7 +64,7 @@ extension ChainAccess {
             isAttested: isAttested,
             verifications: try entries.compactMap { entry in
                 try message(ProtoVerificationValue.self, for: .verification(entry)).map {
-                    VerificationRecord(entry: entry, value: $0)
+                    AttestedSubmission(entry: entry, value: $0)
                 }
             }, frozenWattHours: try isAttested ? lackingEvidence(of: range) : 0,
             certificates: certificates,

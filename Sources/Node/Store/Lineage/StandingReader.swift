@@ -26,7 +26,7 @@ final class StandingReader {
     private var suspended: [AccountID: Bool] = [:]
     private var corrections: [LogIndex: Bool] = [:]
     private var banned: Set<UInt64>?
-    private var doubts: [ProjectID: [DRECRange]] = [:]
+    private var doubts: [PoolID: [DRECRange]] = [:]
 
     init(_ access: ChainAccess, at time: Timestamp) {
         self.access = access
@@ -148,7 +148,7 @@ final class StandingReader {
     }
 
     /// Uses the index of verifications, which a node has in full even after a snapshot.
-    private func doubted(in project: ProjectID) throws -> [DRECRange] {
+    private func doubted(in project: PoolID) throws -> [DRECRange] {
         guard let value = try access.message(ProtoProjectValue.self, for: .project(project)),
             value.kind == .attested
         else { return [] }
@@ -160,14 +160,14 @@ final class StandingReader {
         let policy = try access.routePolicy(at: time)
         var ranges: [DRECRange] = []
         for attestor in try bannedAttestors() {
-            var query = ListQuery<VerificationRecord>([
+            var query = ListQuery<AttestedSubmission>([
                 .verificationAttestor: .number(attestor),
                 .verificationStatus: .number(VerificationStatus.issued.number),
             ])
             query[.verificationOwner] = producer.map { .number($0) }
             let found = try access.list(query, limit: .max, at: time, steps: ListSteps(.max)).items
             for verification in found.map(\.value) {
-                let project = ProjectID(verification.project)
+                let project = PoolID(verification.project)
                 guard try needsBannedAttestor(verification, policy) else { continue }
                 ranges += verification.standing.compactMap {
                     DRECRange(

@@ -213,7 +213,7 @@ struct FacetIndex {
         case .project:
             let project = try access.decode(ProtoProjectValue.self, value, key)
             // Its series are leaves of their own.
-            indexed.post(ProjectRecord(id: ProjectID(item), value: project, series: []))
+            indexed.post(PoolRecord(id: PoolID(item), value: project, series: []))
             indexed.postings.append(contentsOf: Posting.lookups(of: project, item))
         case .series:
             let series = try access.decode(ProtoSeriesValue.self, value, key)
@@ -251,7 +251,7 @@ struct FacetIndex {
             }
         case .verification:
             let value = try access.decode(ProtoVerificationValue.self, value, key)
-            indexed.post(VerificationRecord(entry: LogIndex(item), value: value))
+            indexed.post(AttestedSubmission(entry: LogIndex(item), value: value))
         case .offer:
             let offer = try access.decode(ProtoOfferValue.self, value, key)
             indexed.post(OfferRecord(entry: LogIndex(item), value: offer))
@@ -285,7 +285,7 @@ struct FacetIndex {
     private mutating func country(of project: UInt64) throws -> UInt64 {
         if let known = countries[project] { return known }
         let value = try access.message(
-            ProtoProjectValue.self, for: .project(ProjectID(project)))
+            ProtoProjectValue.self, for: .project(PoolID(project)))
         let country = value.flatMap { CountryCode($0.country)?.word } ?? 0
         countries[project] = country
         return country

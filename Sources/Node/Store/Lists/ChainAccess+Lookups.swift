@@ -17,7 +17,7 @@ extension Posting {
 
     static func lookups(of value: ProtoProjectValue, _ project: UInt64) -> [Posting] {
         guard !value.facility.isEmpty else { return [] }
-        let hash = ProjectRecord.hash(ofFacility: value.facility)
+        let hash = PoolRecord.hash(ofFacility: value.facility)
         return [Posting(.projectFacility, hash.word0, project)]
     }
 }

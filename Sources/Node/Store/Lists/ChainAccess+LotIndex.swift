@@ -51,7 +51,7 @@ private struct LotChanges {
     }
 
     mutating func add(_ amount: Int64, _ lot: ProtoLotRecord) {
-        let series = SeriesID(project: ProjectID(lot.range.project), vintage: lot.range.vintage)
+        let series = SeriesID(project: PoolID(lot.range.project), vintage: lot.range.vintage)
         add(amount, lot.owner, lot.status, series, first: lot.range.first)
     }
 
@@ -107,7 +107,7 @@ extension ChainAccess {
                     // A withdrawal completes a lot before it consumes it.
                     for issue in event.issues + event.readsWithdrawn.filled where issue.first > 0 {
                         let series = SeriesID(
-                            project: ProjectID(issue.project), vintage: issue.vintage)
+                            project: PoolID(issue.project), vintage: issue.vintage)
                         changes.add(1, issue.owner, .active, series, first: issue.first)
                         let amount = issue.last + 1 - issue.first
                         totals.hold(amount, .active, issue.vintage, of: issue.owner, sign: 1)

@@ -166,7 +166,7 @@ extension ChainAccess: NumberedPages {
         let arguments: StatementArguments
     }
 
-    package func deliveries(to projects: [ProjectID], rows: Range<Int>) throws
+    package func deliveries(to projects: [PoolID], rows: Range<Int>) throws
         -> (items: [(entry: LogIndex, devices: [ReadWindow])], total: Int)
     {
         let stretches: [LogIndex: [Stretch]] = Dictionary(
@@ -180,7 +180,7 @@ extension ChainAccess: NumberedPages {
     }
 
     /// Receipts say where an entry's energy ends, so only one placement of each entry is read.
-    private func stretches(of project: ProjectID) throws -> [Stretch] {
+    private func stretches(of project: PoolID) throws -> [Stretch] {
         let next: Statement = try db.cachedStatement(
             sql: """
                 SELECT vintage, offset, entry FROM placement

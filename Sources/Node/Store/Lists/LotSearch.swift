@@ -40,7 +40,7 @@ struct LotSearch {
         statuses = filter.status.map { [$0] } ?? ProtoLotStatus.allCases
         place =
             after.map { Place(series: $0.series, serial: $0.serial.rawValue &+ 1) }
-            ?? Place(series: SeriesID(project: ProjectID(0), vintage: 0), serial: 0)
+            ?? Place(series: SeriesID(project: PoolID(0), vintage: 0), serial: 0)
     }
 
     mutating func page(limit: Int) throws -> ListPage<LotRecord, LotPosition> {
@@ -104,7 +104,7 @@ struct LotSearch {
     }
 
     private mutating func move(to project: UInt64, _ vintage: UInt32) {
-        let series = SeriesID(project: ProjectID(project), vintage: vintage)
+        let series = SeriesID(project: PoolID(project), vintage: vintage)
         place = Place(series: series, serial: 0)
     }
 
@@ -141,7 +141,7 @@ struct LotSearch {
         return try statement.first { row in
             Place(
                 series: SeriesID(
-                    project: ProjectID(row.number(0)),
+                    project: PoolID(row.number(0)),
                     vintage: UInt32(truncatingIfNeeded: row.number(1))), serial: row.number(2))
         }
     }
@@ -197,7 +197,7 @@ struct LotSearch {
         return try statement.first { row in
             Place(
                 series: SeriesID(
-                    project: ProjectID(row.number(0)),
+                    project: PoolID(row.number(0)),
                     vintage: UInt32(truncatingIfNeeded: row.number(1))),
                 serial: row.number(2) &* ChainAccess.serialsOfStretch)
         }

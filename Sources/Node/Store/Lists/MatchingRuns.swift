@@ -52,7 +52,7 @@ struct MatchingRuns {
         // The search may have stopped in another vintage, but the cursor must name this one.
         if position.series.vintage != vintage {
             let skip: UInt64 = position.series.vintage > vintage ? 1 : 0
-            let project = ProjectID(position.series.project.rawValue + skip)
+            let project = PoolID(position.series.project.rawValue + skip)
             next = LotPosition(
                 series: SeriesID(project: project, vintage: vintage), serial: DRECSerial(0))
         }

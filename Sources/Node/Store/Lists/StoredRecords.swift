@@ -52,7 +52,7 @@ package struct StoredRecords: RecordReader {
         try access.deviceRecord(id, at: time)
     }
 
-    package func project(_ id: ProjectID) throws -> ProjectRecord? { try access.project(id) }
+    package func project(_ id: PoolID) throws -> PoolRecord? { try access.project(id) }
 
     package func findings(about lot: LotRecord) throws -> [Standing.Fact] {
         try standing.findings(about: lot)
@@ -156,7 +156,7 @@ package struct StoredRecords: RecordReader {
         case .accounts: access.run(from: 1, to: try counters().nextAccount)
         case .devices: access.run(from: 1, to: try counters().nextDevice)
         case .projects:
-            access.run(from: ProjectID.first.rawValue, to: try counters().nextProject)
+            access.run(from: PoolID.first.rawValue, to: try counters().nextProject)
         case .entries: try access.entryRun()
         case .leaves(.retirement): try access.retirementRun()
         case .leaves(let kind): access.leafRun(kind)

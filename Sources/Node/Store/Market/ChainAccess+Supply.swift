@@ -21,7 +21,7 @@ extension ChainAccess {
     private func ranges(
         _ ranges: [DRECRange], ofProjects accepts: (ProtoProjectValue) -> Bool
     ) throws -> [DRECRange] {
-        let projects: Set<ProjectID> = try Set(ranges.map(\.series.project)).filter {
+        let projects: Set<PoolID> = try Set(ranges.map(\.series.project)).filter {
             try message(ProtoProjectValue.self, for: .project($0)).map(accepts) ?? false
         }
         return ranges.filter { projects.contains($0.series.project) }

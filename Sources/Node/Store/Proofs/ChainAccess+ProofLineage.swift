@@ -175,5 +175,5 @@ extension ProofDraft.Entry {
 }
 
 extension ProtoSeriesIssue {
-    fileprivate var series: SeriesID { SeriesID(project: ProjectID(project), vintage: vintage) }
+    fileprivate var series: SeriesID { SeriesID(project: PoolID(project), vintage: vintage) }
 }

@@ -144,7 +144,7 @@ extension ChainAccess {
             }
             for issue in placed.issues {
                 let series = SeriesID(
-                    project: ProjectID(issue.project), vintage: issue.vintage)
+                    project: PoolID(issue.project), vintage: issue.vintage)
                 placements += try self.placements(
                     of: series, from: issue.offset, to: issue.offset + issue.length, whole: whole,
                     stated: stated)

@@ -57,7 +57,7 @@ extension ChainAccess {
     /// verified energy what stands.
     func energyPlaced(by entry: LogIndex, isComplete: inout Bool) throws -> PlacedReads? {
         if let value = try message(ProtoVerificationValue.self, for: .verification(entry)) {
-            let project = ProjectID(value.project)
+            let project = PoolID(value.project)
             return PlacedReads(
                 table: "standing", count: UInt64(value.count),
                 parts: value.standing.map {
@@ -87,7 +87,7 @@ extension ChainAccess {
             count: events.reduce(0) { $0 + UInt64($1.placementsCount) },
             parts: events.flatMap(\.issues).map {
                 (
-                    SeriesID(project: ProjectID($0.project), vintage: $0.vintage), $0.offset,
+                    SeriesID(project: PoolID($0.project), vintage: $0.vintage), $0.offset,
                     $0.length
                 )
             })

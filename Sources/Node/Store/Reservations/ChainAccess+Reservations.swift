@@ -94,7 +94,7 @@ extension ChainAccess {
         for (project, end) in ends {
             var entry: LineageEntry?
             var missing =
-                try self.project(ProjectID(project))?.series
+                try self.project(PoolID(project))?.series
                 .reduce(0) { $0 &+ $1.value.issuedWattHours } ?? 0
             let rows = try Row.fetchCursor(
                 db, sql: "SELECT start, length, entry, device FROM placement WHERE project = ?",
@@ -119,7 +119,7 @@ extension ChainAccess {
 
     /// What came to the projects of a reservation, the latest month first; month 0 for what this
     /// node does not hold.
-    package func reservedMonths(of projects: [ProjectID]) throws -> [ReservedMonth] {
+    package func reservedMonths(of projects: [PoolID]) throws -> [ReservedMonth] {
         let late = try sums(.lateByMonth, of: projects)
         return try sums(.reservedByMonth, of: projects).sorted { $0.key > $1.key }.map {
             ReservedMonth(
@@ -128,7 +128,7 @@ extension ChainAccess {
         }
     }
 
-    private func sums(_ tally: Tally, of projects: [ProjectID]) throws -> [UInt64: UInt64] {
+    private func sums(_ tally: Tally, of projects: [PoolID]) throws -> [UInt64: UInt64] {
         var months: [UInt64: UInt64] = [:]
         for project in projects {
             let rows = try Row.fetchAll(
@@ -159,10 +159,10 @@ extension ChainAccess {
     package func openAssignment(of device: DeviceID) throws -> OpenAssignment? {
         guard let (start, given) = try givenTimes(of: device).last,
             given.end == Timestamp.maximum.rawValue,
-            try message(ProtoProjectValue.self, for: .project(ProjectID(given.project)))?.kind
+            try message(ProtoProjectValue.self, for: .project(PoolID(given.project)))?.kind
                 == .attested
         else { return nil }
-        return OpenAssignment(project: ProjectID(given.project), start: Timestamp(start))
+        return OpenAssignment(project: PoolID(given.project), start: Timestamp(start))
     }
 
     /// Devices that a reservation asks for, in ascending order; nil where there is no such

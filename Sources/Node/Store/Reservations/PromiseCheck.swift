@@ -34,7 +34,7 @@ struct PromiseCheck {
     private mutating func end(of project: UInt64) throws -> UInt64 {
         if let end = ends[project] { return end }
         // What is no reservation's is attested, and has no end but that of each assignment.
-        let value = try access.reservation(of: ProjectID(project))?.value
+        let value = try access.reservation(of: PoolID(project))?.value
         let end = value.map { $0.holdsDevices(at: time, rules: rules) ? $0.terms.end : 0 } ?? .max
         ends[project] = end
         return end

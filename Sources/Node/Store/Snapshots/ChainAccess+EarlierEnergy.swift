@@ -18,7 +18,7 @@ extension ChainAccess {
     }
 
     /// Whether a device that meets a condition may have given energy to a project.
-    func hasPossibleSource(of id: ProjectID, where isMeant: (DeviceID) throws -> Bool) throws
+    func hasPossibleSource(of id: PoolID, where isMeant: (DeviceID) throws -> Bool) throws
         -> Bool
     {
         guard let project = try message(ProtoProjectValue.self, for: .project(id)) else {

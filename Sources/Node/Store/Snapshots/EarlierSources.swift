@@ -7,7 +7,7 @@ import Primitives
 final class EarlierSources {
     private let access: ChainAccess
     private let isMeant: (DeviceID) throws -> Bool
-    private var projects: [ProjectID: Bool] = [:]
+    private var projects: [PoolID: Bool] = [:]
 
     init(_ access: ChainAccess, where isMeant: @escaping (DeviceID) throws -> Bool) {
         self.access = access
@@ -17,7 +17,7 @@ final class EarlierSources {
     func drecs(in range: DRECRange) throws -> [DRECRange] {
         let parts: [DRECRange] = try access.earlierDRECs(in: range)
         guard !parts.isEmpty else { return [] }
-        let project: ProjectID = range.series.project
+        let project: PoolID = range.series.project
         if projects[project] == nil {
             projects[project] = try access.hasPossibleSource(of: project, where: isMeant)
         }

@@ -49,7 +49,7 @@ extension ChainAccess {
         return found
     }
 
-    func countryKey(of project: ProjectID) throws -> UInt64 {
+    func countryKey(of project: PoolID) throws -> UInt64 {
         let value = try message(ProtoProjectValue.self, for: .project(project))
         return value.flatMap { CountryCode($0.country)?.word } ?? 0
     }

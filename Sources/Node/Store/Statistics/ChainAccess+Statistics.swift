@@ -77,10 +77,10 @@ extension ChainAccess {
         return found
     }
 
-    func allSeries() throws -> [(id: ProjectID, value: ProtoSeriesValue)] {
+    func allSeries() throws -> [(id: PoolID, value: ProtoSeriesValue)] {
         try leaves(from: StateKey(.series), upTo: StateKey(.series, .max, .max), limit: .max)
             .map {
-                (ProjectID($0.key.word0), try decode(ProtoSeriesValue.self, $0.value, $0.key))
+                (PoolID($0.key.word0), try decode(ProtoSeriesValue.self, $0.value, $0.key))
             }
     }
 

@@ -64,7 +64,7 @@ struct AccountFaults {
         try Row.fetchAll(access.db, sql: "SELECT project, vintage, first, last FROM double_claim")
             .compactMap { row in
                 DRECRange(
-                    series: SeriesID(project: ProjectID(unsigned(row[0])), vintage: row[1]),
+                    series: SeriesID(project: PoolID(unsigned(row[0])), vintage: row[1]),
                     first: DRECSerial(unsigned(row[2])), last: DRECSerial(unsigned(row[3])))
             }
     }

@@ -23,7 +23,7 @@ struct TotalsIndex {
     private static let leavesPerWrite = 10_000
 
     private let access: ChainAccess
-    private var projects: [ProjectID: ProtoProjectValue] = [:]
+    private var projects: [PoolID: ProtoProjectValue] = [:]
     private var sums = AccountSums()
     var devices: DeviceTotalsIndex
 
@@ -111,7 +111,7 @@ struct TotalsIndex {
             }
         case .verification:
             let value = try access.decode(ProtoVerificationValue.self, data, key)
-            count(VerificationRecord(entry: LogIndex(key.word0), value: value), sign)
+            count(AttestedSubmission(entry: LogIndex(key.word0), value: value), sign)
         // Segments and retirements are written once and never change.
         case .segment: try countIssued(key, data, within: 0..<UInt64.max, sign: sign)
         case .retirement:
@@ -128,7 +128,7 @@ struct TotalsIndex {
         for account in accounts { sums.add(1, .work, counter.rawValue, of: account, sign: sign) }
     }
 
-    private mutating func count(_ verification: VerificationRecord, _ sign: Int64) {
+    private mutating func count(_ verification: AttestedSubmission, _ sign: Int64) {
         let attestors = verification.value.attestations.filter { $0.revokedAt == 0 }.map(\.account)
         count(.attestations, attestors, sign)
         let counter: WorkCounter
@@ -166,7 +166,7 @@ struct TotalsIndex {
 
     /// The owner of the devices whose energy an entry placed. A reservation's project belongs to
     /// the buyer. Nil only for deliveries before a snapshot, under rules without intake leaves.
-    private mutating func producer(of entry: LogIndex, in id: ProjectID) throws -> UInt64? {
+    private mutating func producer(of entry: LogIndex, in id: PoolID) throws -> UInt64? {
         let project = try projects[id] ?? access.message(ProtoProjectValue.self, for: .project(id))
         projects[id] = project
         guard project?.kind == .reservation else { return project?.owner }

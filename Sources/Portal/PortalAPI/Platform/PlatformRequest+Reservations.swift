@@ -138,7 +138,7 @@ extension PlatformRequest {
         let devices: [DeviceID] = Array(record.value.devices.devices)
         let former: [DeviceID: FormerDevice] = try await store.formerDevices(devices)
         let delivered: UInt64 = try await chain.read { pages in
-            try pages.reservedMonths(of: record.value.projects.map { ProjectID($0) }).reduce(0) {
+            try pages.reservedMonths(of: record.value.projects.map { PoolID($0) }).reduce(0) {
                 $0 &+ $1.energy.rawValue
             }
         }
@@ -167,7 +167,7 @@ extension PlatformRequest {
         let record: ReservationRecord = try await reservation()
         let page: PlatformPage = try PlatformPage(query, size: Self.itemsPerPage)
         let (entries, total) = try await chain.read { pages in
-            try pages.deliveries(to: record.value.projects.map { ProjectID($0) }, rows: page.rows)
+            try pages.deliveries(to: record.value.projects.map { PoolID($0) }, rows: page.rows)
         }
         var items: [PlatformJSON] = []
         var names: [DeviceID: String] = [:]

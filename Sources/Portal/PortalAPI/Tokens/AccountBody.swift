@@ -17,7 +17,7 @@ struct AccountBody {
     /// The fields that stay off the ledger.
     private(set) var details: [String: String] = [:]
 
-    init(_ values: FormValues) throws(PartnerProblem) {
+    init(_ values: FormValues) throws(TokenProblem) {
         var phrases: [String: Phrase] = [:]
         let request: AccountRequest? = AccountRequest(parsing: { values[$0] }, &phrases)
         var problems: [String: String] = phrases.mapValues(\.description)
@@ -32,7 +32,7 @@ struct AccountBody {
         }
         values.checkLengths(CompanyPapers.lengths, &problems)
         guard problems.isEmpty, let request, let mandate else {
-            throw PartnerProblem(
+            throw TokenProblem(
                 .unprocessableContent, "The request is invalid; nothing was done.", fields: problems
             )
         }

@@ -6,7 +6,7 @@ import PortalImports
 import Primitives
 
 /// The progress or the result of an upload.
-struct JobResponse: PartnerResponse {
+struct JobResponse: TokenResponse {
     private let job: Job
     private let refusals: [RefusedRow]
     private let hasRefusedRows: Bool
@@ -17,9 +17,9 @@ struct JobResponse: PartnerResponse {
     }
 
     /// - Throws: if the file was refused as a whole.
-    init(_ job: Job, files: UploadFiles) throws(PartnerProblem) {
+    init(_ job: Job, files: UploadFiles) throws(TokenProblem) {
         if job.state == .stopped, job.counts == Job.Counts() {
-            throw PartnerProblem(.unprocessableContent, job.problem?.parameterText ?? "")
+            throw TokenProblem(.unprocessableContent, job.problem?.parameterText ?? "")
         }
         self.job = job
         hasRefusedRows = job.state != .waiting && FileStatus(path: files.refusals(job.id)) != nil

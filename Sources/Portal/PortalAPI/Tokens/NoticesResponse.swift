@@ -6,20 +6,20 @@ import PortalCore
 import Primitives
 
 /// A page of the notices that a token may see.
-struct NoticesResponse: PartnerResponse {
+struct NoticesResponse: TokenResponse {
     private static let pageSize: Int = 200
 
     let status: HTTPResponse.Status = .ok
     let location: String? = nil
     let json: CanonicalJSON
 
-    init(_ request: PartnerRequest, portal address: String) async throws {
+    init(_ request: TokenRequest, portal address: String) async throws {
         let caller = request.caller
         let authenticator = request.authenticator
         let account: AccountID = try await request.account(requiringAnyOf: .all)
         let cursor: String? = FormValues(encoded: request.http.uri.query ?? "").filled("cursor")
         guard let before = cursor == nil ? Int64.max : cursor.flatMap({ Int64($0) }) else {
-            throw PartnerProblem(.badRequest, "The cursor must be the `next` of an earlier page.")
+            throw TokenProblem(.badRequest, "The cursor must be the `next` of an earlier page.")
         }
         let query: NoticeQuery = NoticeQuery(
             account: caller.account, key: caller.key.publicKey,

@@ -67,22 +67,22 @@ struct TradingBody {
     private let kind: Kind
     private var members: [RequestField: (name: String, text: String)] = [:]
 
-    init(_ kind: Kind, parsing bytes: [UInt8]) throws(PartnerProblem) {
+    init(_ kind: Kind, parsing bytes: [UInt8]) throws(TokenProblem) {
         self.kind = kind
         guard let object = try? JSONDecoder().decode([String: Scalar].self, from: Data(bytes))
         else {
-            throw PartnerProblem(.badRequest, "The body is not a JSON object.")
+            throw TokenProblem(.badRequest, "The body is not a JSON object.")
         }
         let fields = kind.fields
         for (name, value) in object.sorted(by: { $0.key < $1.key }) {
             guard let field = fields[name] else {
-                throw PartnerProblem(.badRequest, unknown: name, among: fields.keys)
+                throw TokenProblem(.badRequest, unknown: name, among: fields.keys)
             }
             guard let text = value.text?.singleLine else {
-                throw PartnerProblem(.badRequest, "\(name) must be a string or a number.")
+                throw TokenProblem(.badRequest, "\(name) must be a string or a number.")
             }
             if !text.isEmpty, let other = members.updateValue((name, text), forKey: field) {
-                throw PartnerProblem(.badRequest, "Send either \(other.name) or \(name), not both.")
+                throw TokenProblem(.badRequest, "Send either \(other.name) or \(name), not both.")
             }
         }
     }
@@ -112,7 +112,7 @@ struct TradingBody {
             where members[field] == nil || members[field]?.name == name {
                 reasons[name] = invalid.problems[field]?.description
             }
-            throw PartnerProblem(
+            throw TokenProblem(
                 .unprocessableContent, "The request is invalid; nothing was done.", fields: reasons)
         }
     }

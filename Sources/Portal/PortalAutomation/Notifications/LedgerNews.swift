@@ -134,7 +134,7 @@ struct LedgerNews: Equatable, Sendable {
         _ kind: NoticeKind, _ project: UInt64, _ vintage: UInt32, _ first: UInt64, _ last: UInt64
     ) -> [LedgerNews] {
         DRECRange(
-            series: SeriesID(project: ProjectID(project), vintage: vintage),
+            series: SeriesID(project: PoolID(project), vintage: vintage),
             first: DRECSerial(first), last: DRECSerial(last)
         ).map { [LedgerNews(kind: kind, audience: .holders($0))] } ?? []
     }

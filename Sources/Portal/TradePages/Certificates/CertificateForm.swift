@@ -28,7 +28,7 @@ enum CertificateForm: String {
         return switch CertificateForm(values) {
         case .redeem: try RedemptionRequest(preferring: .yearAndCountry, parsing: text)
         case .transfer: try TransferRequest(parsing: text)
-        case .withdraw: try WithdrawalRequest(parsing: text)
+        case .withdraw: try WriteOffRequest(parsing: text)
         case nil: throw noAction
         }
     }
@@ -38,7 +38,7 @@ enum CertificateForm: String {
         switch try request(values) {
         case let request as RedemptionRequest: .redeem(try await trading.preview(request))
         case let request as TransferRequest: .transfer(try await trading.preview(request))
-        case let request as WithdrawalRequest: .withdraw(try await trading.preview(request))
+        case let request as WriteOffRequest: .withdraw(try await trading.preview(request))
         default: throw noAction
         }
     }

@@ -12,7 +12,7 @@ import Workflows
 enum CertificateReview: Sendable {
     case redeem(RedemptionPreview)
     case transfer(TransferPreview)
-    case withdraw(WithdrawalPreview)
+    case withdraw(WriteOffPreview)
 
     var certificates: SelectedCertificates {
         switch self {

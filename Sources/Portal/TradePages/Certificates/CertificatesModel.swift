@@ -12,7 +12,7 @@ struct CertificatesModel: Sendable {
     let holder: V1.Account
     let totals: AccountTotals
     let lots: PagedList<V1.Lot>
-    let projects: [ProjectID: V1.Project]
+    let projects: [PoolID: V1.Project]
 
     init(_ trading: Trading, _ values: FormValues) async throws {
         let client = trading.client

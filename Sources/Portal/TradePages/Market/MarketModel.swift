@@ -14,7 +14,7 @@ struct MarketModel: Sendable {
     let ownOffers: PagedList<V1.Offer>
     let verifications: PagedList<V1.Verification>
     let sellers: AccountNames
-    let projects: [ProjectID: V1.Project]
+    let projects: [PoolID: V1.Project]
     /// Some of the ranges that the account could offer. The form accepts any other too.
     let suggestions: [String]
 

@@ -12,7 +12,7 @@ struct RegistrarModel: Sendable {
     let pending: PagedList<V1.Certificate>
     /// Exact counts, also of the other pages.
     let work: [OpenWork: UInt64]
-    let projects: [ProjectID: V1.Project]
+    let projects: [PoolID: V1.Project]
     let owners: AccountNames
 
     /// Nil if the account is not a registrar.

@@ -22,7 +22,7 @@ struct RegistryCertificatesModel {
 
     let lots: PagedList<V1.Lot>
     let rows: [Row]
-    let projects: [ProjectID: V1.Project]
+    let projects: [PoolID: V1.Project]
     /// The account's own attested projects.
     let facilities: PagedList<V1.Project>
     /// Their series with at least 1 MWh that no registry was asked for, latest first.

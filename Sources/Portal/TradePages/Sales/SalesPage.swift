@@ -31,7 +31,7 @@ struct SaleModel: Sendable {
     var redeemable: [DRECRange] = []
     /// The D-RECs that went into escrow, also after it has closed.
     var ranges: [DRECRange] = []
-    var pools: [ProjectID: V1.Project] = [:]
+    var pools: [PoolID: V1.Project] = [:]
     var offTakers: [(name: Phrase, kilowattHours: UInt64)] = []
     var isAfterOutage: Bool = false
     /// Whether the D-RECs of a sale that is not settled are doubted.

@@ -48,7 +48,7 @@ extension Table {
     static func placement(at row: Int, in group: [[Int64]]) -> Placement {
         func value(_ column: Int) -> UInt64 { UInt64(clamping: group[column][row]) }
         return Placement(
-            series: SeriesID(project: ProjectID(value(4)), vintage: UInt32(clamping: value(5))),
+            series: SeriesID(project: PoolID(value(4)), vintage: UInt32(clamping: value(5))),
             offset: value(6), length: value(7), readIndex: UInt32(clamping: value(1)),
             start: Timestamp(value(8) / 1_000), end: Timestamp(value(9) / 1_000))
     }

@@ -6,7 +6,7 @@ import Primitives
 import Wire
 import Workflows
 
-struct TradeCommand: AsyncParsableCommand {
+struct TransferCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer", abstract: "Transfer D-RECs to another account.",
         discussion: """
@@ -81,7 +81,7 @@ struct RedeemCommand: AsyncParsableCommand {
     }
 }
 
-struct RetireCommand: AsyncParsableCommand {
+struct WriteOffCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "write-off", abstract: "Take D-RECs out of circulation without using them.",
         discussion: """
@@ -96,7 +96,7 @@ struct RetireCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        let request = try WithdrawalRequest(
+        let request = try WriteOffRequest(
             certificates.selection(), reason: Choice.named(reason, "--reason"))
         let preview = try await signing.trading().preview(request)
         let ranges = preview.certificates.ranges

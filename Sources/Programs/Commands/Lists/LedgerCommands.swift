@@ -28,7 +28,7 @@ struct LotCommand: AsyncParsableCommand {
     }
 }
 
-struct ProjectCommand: AsyncParsableCommand {
+struct PoolCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pool", abstract: "Show pools, and open and fill attested ones.",
         subcommands: [Show.self, List.self, Open.self, Assign.self, Enrol.self])
@@ -38,7 +38,7 @@ struct ProjectCommand: AsyncParsableCommand {
             commandName: "show",
             abstract: "Show a pool.", discussion: "Example: drec pool show P101")
         @OptionGroup var node: NodeOptions
-        @Argument(help: "The pool.") var id: ProjectID
+        @Argument(help: "The pool.") var id: PoolID
 
         func run() async throws {
             try await ShowCommand.show("\(id)", node)
@@ -46,7 +46,7 @@ struct ProjectCommand: AsyncParsableCommand {
     }
 
     struct List: ListCommand {
-        typealias Item = ProjectRecord
+        typealias Item = PoolRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
             abstract: "List pools with their issued D-RECs and open Wh by year.",

@@ -14,7 +14,7 @@ extension AccountID: ExpressibleByArgument {}
 extension DeviceID: ExpressibleByArgument {}
 extension LogIndex: ExpressibleByArgument {}
 
-extension ProjectID: ExpressibleByArgument {
+extension PoolID: ExpressibleByArgument {
     init?(argument: String) {
         guard case .project(let id) = Identifier(argument) else { return nil }
         self = id

@@ -34,7 +34,7 @@ package struct DueCertificates {
     private let client: NodeClient
     private let time: Timestamp
     private let programmes: [V1.Programme]
-    private var projects: [ProjectID: V1.Project] = [:]
+    private var projects: [PoolID: V1.Project] = [:]
     package private(set) var runs: [Run] = []
 
     /// - Parameters:
@@ -126,7 +126,7 @@ package struct DueCertificates {
     }
 
     /// Programmes that take a project's energy, each with the end of what its cadence has closed.
-    private func programmes(for id: ProjectID) -> [(programme: V1.Programme, closed: Timestamp)] {
+    private func programmes(for id: PoolID) -> [(programme: V1.Programme, closed: Timestamp)] {
         guard let project = projects[id] else { return [] }
         return programmes.compactMap { programme in
             guard programme.accepts(project), DueCertificates.issuesByPeriod(programme),

@@ -79,7 +79,7 @@ extension NodeClient {
         }
         guard !programmes.isEmpty, let vintage = deadlines.first?.vintage else { return [] }
         let lots = try await page(.lots(owner: account, status: .active, vintage: vintage))
-        var held: [ProjectID: UInt64] = [:]
+        var held: [PoolID: UInt64] = [:]
         for part in lots.items.flatMap(\.parts) where part.verdict == .available {
             held[part.range.series.project, default: 0] += part.range.count
         }

@@ -68,7 +68,7 @@ extension NodeClient {
                 found.index, below: batch.count, columns: [found.project.count, found.start.count])
             for (row, index) in found.index.enumerated() {
                 assignments[batch[index]] = OpenAssignment(
-                    project: ProjectID(found.project[row]), start: Timestamp(found.start[row]))
+                    project: PoolID(found.project[row]), start: Timestamp(found.start[row]))
             }
         }
         return assignments

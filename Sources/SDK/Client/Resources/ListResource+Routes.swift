@@ -84,7 +84,7 @@ extension ListResource<V1.Project> {
         vintage: UInt32? = nil, facilityHash: Digest? = nil
     ) -> Self {
         Self(
-            ProjectRecord.list,
+            PoolRecord.list,
             [
                 .projectOwner: owner, .projectCountry: country, .projectKind: kind,
                 .projectVintage: vintage,
@@ -145,7 +145,7 @@ extension ListResource<V1.Verification> {
         account: AccountID? = nil, attestor: AccountID? = nil, status: VerificationStatus? = nil
     ) -> Self {
         Self(
-            VerificationRecord.list,
+            AttestedSubmission.list,
             [
                 .verificationOwner: account, .verificationAttestor: attestor,
                 .verificationStatus: status,

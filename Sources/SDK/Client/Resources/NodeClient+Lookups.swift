@@ -10,7 +10,7 @@ extension NodeClient {
         try await lookUp(ids, in: .devices(), by: \.id) { .device($0) }
     }
 
-    package func projects(_ ids: some Sequence<ProjectID>) async throws -> [ProjectID: V1.Project] {
+    package func projects(_ ids: some Sequence<PoolID>) async throws -> [PoolID: V1.Project] {
         try await lookUp(ids, in: .projects(), by: \.id) { .project($0) }
     }
 
@@ -19,8 +19,8 @@ extension NodeClient {
     }
 
     package func countries(
-        of ids: some Sequence<ProjectID>
-    ) async throws -> [ProjectID: CountryCode] {
+        of ids: some Sequence<PoolID>
+    ) async throws -> [PoolID: CountryCode] {
         try await projects(ids).mapValues(\.country)
     }
 

@@ -11,7 +11,7 @@ extension Resource<V1.Device> {
 }
 
 extension Resource<V1.Project> {
-    package static func project(_ id: ProjectID) -> Self { Self(ProjectRecord.list.path(id)) }
+    package static func project(_ id: PoolID) -> Self { Self(PoolRecord.list.path(id)) }
 }
 
 extension Resource<V1.Redemption> {
@@ -32,7 +32,7 @@ extension Resource<V1.Review> {
 
 extension Resource<V1.Verification> {
     package static func verification(_ entry: LogIndex) -> Self {
-        Self(VerificationRecord.list.path(entry))
+        Self(AttestedSubmission.list.path(entry))
     }
 }
 

@@ -48,7 +48,7 @@ extension DeviceID: TextCoded {
     package init?(jsonText: String) { self.init(jsonText, prefix: "D") }
 }
 
-extension ProjectID: TextCoded {
+extension PoolID: TextCoded {
     package init?(jsonText: String) { self.init(jsonText, prefix: "P") }
 }
 

@@ -37,7 +37,7 @@ extension RedemptionRequest: MoveRequest {
     }
 }
 
-extension WithdrawalRequest: MoveRequest {
+extension WriteOffRequest: MoveRequest {
     package func actions(_ trading: Trading) async throws -> [AnyAction] {
         try await trading.preview(self).actions
     }

@@ -120,7 +120,7 @@ private struct Planner {
     var outside: [DRECRange] { lots.map(\.range).merged.subtracting(notToContribute.merged) }
 
     mutating func selectInEachMarket() async throws -> [ClaimPlan.Market] {
-        let countries: [ProjectID: CountryCode] = try await client.countries(
+        let countries: [PoolID: CountryCode] = try await client.countries(
             of: lots.map(\.range.series.project))
         var found: [ClaimPlan.Market] = []
         for market in tally.markets {

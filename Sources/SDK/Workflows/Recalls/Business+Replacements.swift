@@ -20,7 +20,7 @@ extension Business {
         let debts: [Debt] = try await debts(of: recall)
         // Doubted D-RECs would be no replacement, although the ledger would take them.
         var stock: [DRECRange] = try await Holdings(of: recall.first.producer, client).ranges
-        let pools: [ProjectID: V1.Project] = try await client.projects(
+        let pools: [PoolID: V1.Project] = try await client.projects(
             stock.map(\.series.project) + debts.map(\.series.project))
         func grade(_ series: SeriesID) -> ProtoGrade { pools[series.project]?.grade ?? .declared }
         // The weakest D-RECs that fit go first, and the hardest debts choose first.

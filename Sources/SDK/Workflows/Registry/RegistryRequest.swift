@@ -48,7 +48,7 @@ extension Trading {
     package func dueRequests(of reservation: LogIndex? = nil, programme: UInt64) async throws -> [(
         range: DRECRange, action: AnyAction
     )] {
-        var projects: [ProjectID]?
+        var projects: [PoolID]?
         if let reservation { projects = try await client.get(.reservation(reservation)).projects }
         return try await DueCertificates(of: account, programme: programme, at: now, client).runs
             .filter { projects?.contains($0.series.project) ?? true }

@@ -177,7 +177,7 @@ extension Business {
             return deal.invoices.last?.document.fields.filter { $0.key.hasPrefix("serials.") }
                 ?? [:]
         }
-        let projects: [ProjectID] = try await client.get(.reservation(entry)).projects
+        let projects: [PoolID] = try await client.get(.reservation(entry)).projects
         let series: [SeriesID] = try await client.projects(projects).values.flatMap(\.series).map(
             \.id)
         return ["series": series.sorted().map { "DREC\($0)" }.joined(separator: ", ")]

@@ -82,7 +82,7 @@ struct DRECPage: Sendable {
     }
 
     /// A grade never changes, so that of faulty D-RECs is shown as past.
-    private func label(of record: ProvenanceRecord, _ project: ProjectRecord?, showsID: Bool)
+    private func label(of record: ProvenanceRecord, _ project: PoolRecord?, showsID: Bool)
         -> HTML
     {
         let grade: ProtoGrade = project?.value.effectiveGrade ?? .declared
@@ -113,7 +113,7 @@ struct DRECPage: Sendable {
 
     /// The facts that buyers look for.
     private func about(
-        _ record: ProvenanceRecord, _ project: ProjectRecord?, presented: HTML,
+        _ record: ProvenanceRecord, _ project: PoolRecord?, presented: HTML,
         _ names: inout AccountNames
     ) async throws -> HTML {
         let range = record.range

@@ -12,14 +12,14 @@ struct EvidencePage: Sendable {
 
     func page(_ asked: PageRequest) async throws -> Page {
         guard let number = UInt64(decimal: asked.id),
-            let record: VerificationRecord = try await gateway.item(number)
+            let record: AttestedSubmission = try await gateway.item(number)
         else {
             return Notices.notFound(
                 Phrase("Submission {number}", ["number": PhraseValue.user(asked.id)]))
         }
         var names = AccountNames(gateway)
         let value = record.value
-        let facility = try await gateway.project(ProjectID(value.project))?.value.facility ?? ""
+        let facility = try await gateway.project(PoolID(value.project))?.value.facility ?? ""
         let path = "/verifications/\(number)"
         let all = try await HTML.facts(of: record, names: &names)
         let claims = ClaimTable(
@@ -60,7 +60,7 @@ struct EvidencePage: Sendable {
         for place in value.standing {
             let first = DRECSerial((place.offset + WattHours.perDREC - 1) / WattHours.perDREC + 1)
             let last = DRECSerial((place.offset + place.length) / WattHours.perDREC)
-            let series = SeriesID(project: ProjectID(value.project), vintage: place.vintage)
+            let series = SeriesID(project: PoolID(value.project), vintage: place.vintage)
             guard let range = DRECRange(series: series, first: first, last: last) else { continue }
             parts += try await doubted(in: range)
         }
@@ -79,7 +79,7 @@ struct EvidencePage: Sendable {
         }
     }
 
-    private static func meaning(of record: VerificationRecord) -> HTML {
+    private static func meaning(of record: AttestedSubmission) -> HTML {
         switch record.status {
         case .open: tr("There are no certificates for them yet.")
         case .issued: tr("The certificates can be sold and redeemed.")

@@ -37,7 +37,7 @@ struct ReservationPage: Sendable {
         let delivered = tr(
             "{count} kWh has been delivered.", plural: "{count} kWh have been delivered.",
             count: value.completed)
-        let months = try await gateway.reservedMonths(of: value.projects.map { ProjectID($0) })
+        let months = try await gateway.reservedMonths(of: value.projects.map { PoolID($0) })
         let table = HTML.table(
             tr("By the month of generation. Late: delivered after the period"),
             [.text(tr("Month")), .number("kWh"), .number(tr("Of which late"))],

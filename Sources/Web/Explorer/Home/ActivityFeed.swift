@@ -55,11 +55,11 @@ struct ActivityFeed {
     private func origin(of ranges: [ProtoRange]) async throws -> String {
         let projects = Set(ranges.map(\.project)).sorted()
         guard projects.count <= 5 else {
-            return ProjectRecord.list.count(UInt64(projects.count)).localized
+            return PoolRecord.list.count(UInt64(projects.count)).localized
         }
         var countries: [String] = []
         for project in projects {
-            let country = try await gateway.project(ProjectID(project))?.value.country ?? ""
+            let country = try await gateway.project(PoolID(project))?.value.country ?? ""
             if !countries.contains(country) { countries.append(country) }
         }
         return Words.countries(countries)

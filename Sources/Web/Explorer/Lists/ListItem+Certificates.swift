@@ -30,7 +30,7 @@ extension LotRecord: ListItem {
     }
 }
 
-extension ProjectRecord: ListItem {
+extension PoolRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         let issued = series.reduce(UInt64(0)) { $0 &+ $1.energy.certifiedWattHours }
         let frozen = series.reduce(UInt64(0)) { $0 &+ $1.energy.frozen }
@@ -56,7 +56,7 @@ extension OfferRecord: ListItem {
 
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         let range = value.terms.range
-        let series = SeriesID(project: ProjectID(range.project), vintage: range.vintage)
+        let series = SeriesID(project: PoolID(range.project), vintage: range.vintage)
         return HTML.item(
             .transfer,
             HTML.link(

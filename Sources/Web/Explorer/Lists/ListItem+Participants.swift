@@ -70,7 +70,7 @@ extension ReviewRecord: ListItem {
     }
 }
 
-extension VerificationRecord: ListItem {
+extension AttestedSubmission: ListItem {
     /// How far they are, in a word.
     var badge: HTML {
         switch status {

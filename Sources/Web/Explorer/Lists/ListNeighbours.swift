@@ -9,7 +9,7 @@ enum ListNeighbours {
     static let groups: [[any ListItem.Type]] = [
         [LotRecord.self, OfferRecord.self, CertificateRecord.self],
         [RedemptionRecord.self, RetirementRecord.self, ReservationRecord.self],
-        [DeviceRecord.self, ProjectRecord.self, ReviewRecord.self, VerificationRecord.self],
+        [DeviceRecord.self, PoolRecord.self, ReviewRecord.self, AttestedSubmission.self],
         [AccountRecord.self, AttestorRecord.self], [TransactionRecord.self],
     ]
 
@@ -30,7 +30,7 @@ enum ListNeighbours {
         var names: [String] = []
         if try await !gateway.usesEDM() { names.append(OfferRecord.list.name) }
         if try await !gateway.usesRegistries() {
-            names += [CertificateRecord.list.name, VerificationRecord.list.name]
+            names += [CertificateRecord.list.name, AttestedSubmission.list.name]
         }
         return names
     }

@@ -18,7 +18,7 @@ struct ListRenderer {
     /// The account whose page it is, which is not named in each item.
     private let host: AccountID?
     var feed: ActivityFeed
-    private var projects: [ProjectID: ProtoProjectValue] = [:]
+    private var projects: [PoolID: ProtoProjectValue] = [:]
     private var programmes: [UInt64: ProtoProgramme]?
 
     init(_ gateway: any LedgerGateway, for host: AccountID? = nil) {
@@ -53,7 +53,7 @@ struct ListRenderer {
         return HTML.link("/accounts/\(id)", try await feed.names.plain(id))
     }
 
-    private mutating func project(_ id: ProjectID) async throws -> ProtoProjectValue {
+    private mutating func project(_ id: PoolID) async throws -> ProtoProjectValue {
         if let known = projects[id] { return known }
         let value = try await gateway.project(id)?.value ?? ProtoProjectValue()
         projects[id] = value

@@ -13,7 +13,7 @@ extension HTML {
     }
 
     static func link(_ id: DeviceID) -> HTML { link("/devices/\(id)", HTML(id.description)) }
-    static func link(_ id: ProjectID) -> HTML { link("/projects/\(id)", HTML(id.description)) }
+    static func link(_ id: PoolID) -> HTML { link("/projects/\(id)", HTML(id.description)) }
     static func link(_ range: DRECRange) -> HTML {
         link("/drecs/\(range)", HTML(range.description))
     }

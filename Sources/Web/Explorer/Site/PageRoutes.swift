@@ -74,7 +74,7 @@ package struct PageRoutes: Sendable {
         page("/drecs/{id}", router) { try await DRECPage(gateway: gateway).page($0) }
         page("/devices/{id}", router) { try await DevicePage(gateway: gateway).page($0) }
         page("/accounts/{id}", router) { try await AccountPage(gateway: gateway).page($0) }
-        page("/projects/{id}", router) { try await ProjectPage(gateway: gateway).page($0) }
+        page("/projects/{id}", router) { try await PoolPage(gateway: gateway).page($0) }
         page("/blocks/{id}", router) { try await BlockPage(gateway: gateway).page($0) }
         page("/transactions/{id}", router) {
             try await TransactionPage(gateway: gateway).page(id: $0)

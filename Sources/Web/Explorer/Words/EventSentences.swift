@@ -33,7 +33,7 @@ struct EventSentences {
             tr(
                 "Pool {id} was created for {owner} ({country}).",
                 [
-                    "id": HTML.link(ProjectID(created.project)),
+                    "id": HTML.link(PoolID(created.project)),
                     "owner": try await link(created.owner),
                     "country": Words.country(created.country),
                 ])
@@ -136,7 +136,7 @@ struct EventSentences {
     }
 
     private func certificates(_ moved: ProtoCertificatesMoved) -> HTML {
-        let series = SeriesID(project: ProjectID(moved.project), vintage: moved.vintage)
+        let series = SeriesID(project: PoolID(moved.project), vintage: moved.vintage)
         let range = HTML.link(
             "/eacs", HTML(series.name(of: moved.first...max(moved.first, moved.last))))
         return switch moved.status {
@@ -243,7 +243,7 @@ struct EventSentences {
     private mutating func placement(_ issues: [ProtoSeriesIssue]) async throws -> HTML {
         var parts: [HTML] = []
         for issue in issues {
-            let series = SeriesID(project: ProjectID(issue.project), vintage: issue.vintage)
+            let series = SeriesID(project: PoolID(issue.project), vintage: issue.vintage)
             let completed = DRECRange(
                 series: series, first: DRECSerial(issue.first), last: DRECSerial(issue.last))
             let placed = tr(

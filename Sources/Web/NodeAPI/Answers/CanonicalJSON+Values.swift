@@ -38,7 +38,7 @@ extension CanonicalJSON {
 
     /// `DREC101-2021-1..5`; what is no range is written by its parts.
     init(_ range: ProtoRange) {
-        let series = SeriesID(project: ProjectID(range.project), vintage: range.vintage)
+        let series = SeriesID(project: PoolID(range.project), vintage: range.vintage)
         let known = DRECRange(
             series: series, first: DRECSerial(range.first), last: DRECSerial(range.last))
         self = known.map { .id($0) } ?? .string("DREC\(series)-\(range.first)..\(range.last)")

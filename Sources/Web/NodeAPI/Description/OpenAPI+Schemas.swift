@@ -52,7 +52,7 @@ extension OpenAPI {
 
     private static let recordSchemas = schemas([
         AccountRecord.fields.type, KeyRecord.fields.type, DelegationRecord.fields.type,
-        DeviceMonthRecord.fields.type, ProjectRecord.fields.type, LotRecord.fields.type,
+        DeviceMonthRecord.fields.type, PoolRecord.fields.type, LotRecord.fields.type,
         RedemptionRecord.fields.type, RetirementRecord.fields.type,
         ChainAnswers.status.type, ChainAnswers.totals.type, ChainAnswers.statistics.type,
         ChainAnswers.block.type, ChainAnswers.found.type, ChainAnswers.names.type,
@@ -63,7 +63,7 @@ extension OpenAPI {
         ReservationRecord.fields.type, ReservedMonth.fields.type, ReservedDevice.fields.type,
         DevicePromise.fields.type, ReadSummary.fields.type, PublicRoutes.suspendedDevices.type,
         ReviewRecord.fields.type, DeviceSelection.fields.type,
-        VerificationRecord.fields.type, AttestorRecord.fields.type, OfferRecord.fields.type,
+        AttestedSubmission.fields.type, AttestorRecord.fields.type, OfferRecord.fields.type,
         CertificateRecord.fields.type, ProgrammeRecord.fields.type, GranuleRecord.fields.type,
         PolicyRecord.fields.type, BalanceRecord.fields.type, QuoteRecord.fields.type,
         VerifiedEnergy.fields.type, DoubleClaimRecord.fields.type,

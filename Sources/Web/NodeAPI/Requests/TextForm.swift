@@ -24,7 +24,7 @@ extension TextForm<DeviceID> {
     }
 }
 
-extension TextForm<ProjectID> {
+extension TextForm<PoolID> {
     static let project = Self(wanted: "a project's id, such as P101", shape: .project) {
         if case .project(let id) = Identifier($0) { id } else { nil }
     }

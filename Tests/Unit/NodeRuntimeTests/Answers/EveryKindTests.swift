@@ -142,7 +142,7 @@ extension NodeSuites {
         func totals() async throws {
             try await recorded { gateway in
                 let lots = try await all(LotRecord.self, gateway)
-                let series = try await all(ProjectRecord.self, gateway).flatMap(\.series)
+                let series = try await all(PoolRecord.self, gateway).flatMap(\.series)
                 let countries = try await gateway.statistics().countries
                 let totals = try await gateway.totals()
                 for status in ProtoLotStatus.counted {

@@ -62,7 +62,7 @@ struct RecordedTotalsTests {
                 #expect(Dictionary(vintages.map { ($0.vintage, $0.held) }) { $1 } == held)
             }
             // A2 owns all devices, so it is also the producer of the buyer's reserved energy.
-            let series = try all(ProjectRecord.self).flatMap(\.series)
+            let series = try all(PoolRecord.self).flatMap(\.series)
             let certified = series.map(\.energy.certifiedWattHours).reduce(0, +)
             #expect(try totals(2).vintages.map(\.issuedWattHours).reduce(0, +) == certified)
             #expect(try totals(3).issuedWattHours == 0)

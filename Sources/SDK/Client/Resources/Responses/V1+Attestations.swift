@@ -11,7 +11,7 @@ extension V1 {
         package let correctedRows: [RowRun]?
         package let corrects: LogIndex?
         package let issuedByEntry: LogIndex?
-        package let project: ProjectID
+        package let project: PoolID
         package let readsCount: Int
         package let readsRoot: Digest
         package let status: VerificationStatus?

@@ -5,7 +5,7 @@ package import Wire
 extension V1 {
     /// A project with its series.
     package struct Project: Response {
-        package let id: ProjectID
+        package let id: PoolID
         package let entry: LogIndex
         package let country: CountryCode
         package let facility: String?

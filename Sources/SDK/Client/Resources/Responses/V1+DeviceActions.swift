@@ -90,7 +90,7 @@ extension V1 {
     package struct AssignDevices: Response {
         package let devices: [DeviceID]
         package let from: Timestamp
-        package let project: ProjectID?
+        package let project: PoolID?
     }
 
     /// Records readings.

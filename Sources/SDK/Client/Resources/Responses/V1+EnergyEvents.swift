@@ -19,14 +19,14 @@ extension V1 {
     package struct DevicesAssigned: Event {
         package let count: Int
         package let from: Timestamp
-        package let project: ProjectID?
+        package let project: PoolID?
     }
 
     /// A project received its id.
     package struct ProjectCreated: Event {
         package let country: CountryCode
         package let owner: AccountID
-        package let project: ProjectID
+        package let project: PoolID
         package let grade: ProtoGrade?
     }
 

@@ -16,7 +16,7 @@ extension V1 {
         package let givenDevices: UInt64
         package let lateSeconds: UInt64
         package let localDays: Bool?
-        package let projects: [ProjectID]
+        package let projects: [PoolID]
         package let start: Timestamp
         package let targetKilowattHours: UInt64
     }

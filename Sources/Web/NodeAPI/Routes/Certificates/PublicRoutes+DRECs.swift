@@ -6,17 +6,17 @@ extension PublicRoutes {
     /// Projects, D-RECs with their history, lots and redemptions.
     func addDRECs(to table: inout RouteTable) {
         table.list(
-            "/v1/projects", "Projects with their series.", of: ProjectRecord.fields,
-            taking: ["facilityHash", "ids"], filters: ProjectRecord.list.filters
+            "/v1/projects", "Projects with their series.", of: PoolRecord.fields,
+            taking: ["facilityHash", "ids"], filters: PoolRecord.list.filters
         ) { asked in
-            var query = try asked.query(ProjectRecord.self)
+            var query = try asked.query(PoolRecord.self)
             query[.projectFacility] = try asked.value("facilityHash", .hash).map {
                 .number($0.word0)
             }
             return gateway.source(query, among: try asked.ids(.project))
         }
         table.item(
-            "/v1/projects/{id}", "A project.", as: ProjectRecord.fields, called: "pool",
+            "/v1/projects/{id}", "A project.", as: PoolRecord.fields, called: "pool",
             by: .project
         ) {
             try await gateway.project($0)

@@ -5,9 +5,9 @@ import Primitives
 extension PublicRoutes {
     /// Energy that attestors vouch for, registries' certificates, and what is for sale.
     func addVerification(to table: inout RouteTable) {
-        table.list(VerificationRecord.self, "Readings that attestors vouch for, newest first.")
+        table.list(AttestedSubmission.self, "Readings that attestors vouch for, newest first.")
         table.item(
-            VerificationRecord.self, "Readings that attestors vouch for.",
+            AttestedSubmission.self, "Readings that attestors vouch for.",
             called: "submission for attestation")
         table.list(AttestorRecord.self, "Who may vouch for readings.")
         table.list(OfferRecord.self, "What is for sale, newest first.")

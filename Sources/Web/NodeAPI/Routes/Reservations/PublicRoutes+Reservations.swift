@@ -17,7 +17,7 @@ extension PublicRoutes {
             "Deliveries by month of generation, latest first.",
             of: ReservedMonth.fields, id: .entry
         ) { asked in
-            let projects = try await reservation(asked).value.projects.map { ProjectID($0) }
+            let projects = try await reservation(asked).value.projects.map { PoolID($0) }
             return ListSource("reserved-months", .ordinal, by: \.month, isDescending: true) {
                 try await gateway.reservedMonths(of: projects)
             }

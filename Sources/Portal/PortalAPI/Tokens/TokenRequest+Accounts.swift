@@ -1,0 +1,99 @@
+import Client
+import FormData
+import HTTPTypes
+import Ledger
+import LedgerSchema
+import Localization
+import PortalCore
+import Primitives
+import Wire
+import Workflows
+
+/// A sponsor's registration of an account.
+extension TokenRequest {
+    private var sponsor: Signer { context.signer(caller.account, caller.key) }
+
+    func registerAccount() async throws -> ResultResponse {
+        guard caller.registersClients, AccountID(argument: parameter("account")) == caller.account
+        else {
+            throw TokenProblem(
+                .forbidden, "This needs the account's own token with the role “Register clients”.")
+        }
+        return try await withForm(AccountBody.names) { form in
+            guard form.files.isEmpty else {
+                throw TokenProblem(.badRequest, "This route takes no files.")
+            }
+            let body: AccountBody = try AccountBody(form.values)
+            let content: CanonicalJSON = .array(AccountBody.names.map { .string(form.values[$0]) })
+            let scope: Outbox.Scope = Outbox.Scope(
+                key: caller.key.publicKey, account: caller.account, action: .registerAccount)
+            let created: CreatedResource = try await once(content.canonicalBytes, scope: scope) {
+                CreatedResource(path: Resource.account(try await register(body)).path)
+            }
+            let account: AccountID = try await registeredAccount(created)
+            var result: [String: CanonicalJSON] = ["account": .string(account.description)]
+            if !body.details.isEmpty {
+                result["case"] = .unsigned(try await storeDetails(body, of: account).rawValue)
+            }
+            return ResultResponse(json: .object(result), location: Resource.account(account).path)
+        }
+    }
+
+    private func register(_ body: AccountBody) async throws -> AccountID {
+        let client: NodeClient = context.client
+        guard try await client.get(.account(caller.account)).kind.maySponsor else {
+            throw TokenProblem(.forbidden, "This kind of account cannot register others.")
+        }
+        if !body.details.isEmpty, try await !client.hasRules8() {
+            throw TokenProblem(
+                .conflict, "Leave out address, contact and registration: they need rules 8.")
+        }
+        let others: [V1.Account] = try await client.clients(TotalsQuery(caller.account))
+            .map(\.account)
+        if !body.request.legalName.isEmpty, let other = others.first(where: body.request.hasName) {
+            throw TokenProblem(.conflict, "Your client \(other.id) already has this name.")
+        }
+        // The invitation makes an administrator, so only the page Clients shows one.
+        return try await authenticator.register(
+            body.request, for: body.person, lending: body.mandate.roles, by: sponsor, channel: .api
+        ).account
+    }
+
+    /// An attempt that was interrupted has left the path of its entry instead of the account's.
+    private func registeredAccount(_ created: CreatedResource) async throws -> AccountID {
+        guard let number = created.number else {
+            return try await context.client.get(Resource<V1.Account>(created.path)).id
+        }
+        let entry: V1.Transaction = try await context.client.get(.entry(LogIndex(UInt64(number))))
+        guard let account = entry.events.first(V1.AccountRegistered.self)?.account else {
+            throw ClientFailure.failed(Phrase("The node did not report the new account’s number."))
+        }
+        return account
+    }
+
+    /// Shares the private details with the account as a case, like those of an application.
+    private func storeDetails(_ body: AccountBody, of account: AccountID) async throws -> LogIndex {
+        var fields: [String: String] = body.details
+        let name: String = body.request.legalName.isEmpty ? body.person : body.request.legalName
+        fields["subject"] = Phrase("Application of {name}", ["name": name]).description
+        let business: Business = Business(
+            sponsor, channel: .api, preparePhoto: PhotoEncoder.prepare)
+        let operation: Outbox.Operation = Outbox.Operation(
+            number: Digest.sha256(Array("details \(account)".utf8)).bytes)
+        var reason: String = "Another request is storing them."
+        do {
+            let outcome: Outbox.Outcome<LogIndex> = try await context.outbox.once(
+                operation, recovered: { $0 },
+                work: { try await business.openCase(fields, to: [account]) })
+            if let number = outcome.result { return number }
+        } catch let failure as ClientFailure {
+            reason = failure.reason.phrase.description
+        }
+        throw TokenProblem(
+            .serviceUnavailable,
+            """
+            \(account) is registered, but its private details are not stored yet. \(reason) \
+            A request with the same Idempotency-Key stores only them.
+            """)
+    }
+}

@@ -1,0 +1,120 @@
+import Client
+import FormData
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Ledger
+import LedgerSchema
+import Localization
+import NIOCore
+import PortalCore
+import Primitives
+import Wire
+import Workflows
+
+/// A response that is the JSON of a workflow.
+struct ResultResponse: TokenResponse {
+    let json: CanonicalJSON
+    var status: HTTPResponse.Status = .ok
+    var location: String?
+}
+
+/// Procedures and private documents for tokens.
+extension TokenRequest {
+    func business(_ roles: KeyRoles) async throws -> Business {
+        Business(
+            context.signer(try await account(requiringAnyOf: roles), caller.key), channel: .api,
+            preparePhoto: PhotoEncoder.prepare)
+    }
+
+    var number: LogIndex {
+        get throws {
+            guard let number = LogIndex(argument: parameter("id")) else {
+                throw UnreadableDocument(.unknown)
+            }
+            return number
+        }
+    }
+
+    func sales() async throws -> ResultResponse {
+        let cursor: String? = FormValues(encoded: http.uri.query ?? "").filled("cursor")
+        let page = try await business(.trading).threads(of: .request, after: cursor)
+        let items: [CanonicalJSON] = page.threads.compactMap { Deal($0, at: context.clock.now) }.map
+        {
+            .object($0.summary)
+        }
+        return ResultResponse(json: [
+            "items": .array(items), "next": page.next.map { .string($0) } ?? .null,
+        ])
+    }
+
+    func file() async throws -> Response {
+        let file: DocumentFile = try await business(.all).file(
+            Digest(hex: parameter("hash")), of: number)
+        return Download(file.bytes, name: file.safeName).response()
+    }
+
+    func perform(_ procedure: Procedure) async throws -> ResultResponse {
+        let business: Business = try await business(procedure.roles)
+        return try await withForm(procedure.allFields.map(\.rawValue)) {
+            try await perform(procedure, $0, business)
+        }
+    }
+
+    /// Takes JSON, or `multipart/form-data` with files.
+    func withForm(_ names: [String], _ handle: (FileForm) async throws -> ResultResponse)
+        async throws -> ResultResponse
+    {
+        func checked(_ form: FileForm) async throws -> ResultResponse {
+            if let other = form.values.filled.first(where: { !names.contains($0.name) }) {
+                throw TokenProblem(.badRequest, unknown: other.name, among: names)
+            }
+            return try await handle(form)
+        }
+        guard MultipartReader(type: http.headers[.contentType] ?? "") == nil else {
+            return try await FileForm.receive(http, checked)
+        }
+        let bytes: ByteBuffer = try await http.body.collect(upTo: Document.byteLimit)
+        guard
+            let object = try? JSONDecoder().decode(
+                [String: TradingBody.Scalar].self, from: Data(bytes.readableBytesView))
+        else {
+            throw TokenProblem(.badRequest, "The body is not a JSON object.")
+        }
+        var form: FileForm = FileForm()
+        for (name, value) in object {
+            guard let text = value.text ?? value.flag?.description else {
+                throw TokenProblem(
+                    .badRequest, "\(name) must be a string, a number or a boolean.")
+            }
+            form.values.add(text, as: name)
+        }
+        return try await checked(form)
+    }
+
+    private func perform(_ procedure: Procedure, _ form: FileForm, _ business: Business)
+        async throws -> ResultResponse
+    {
+        guard procedure.takesFiles || form.files.isEmpty else {
+            throw TokenProblem(.badRequest, "This route takes no files.")
+        }
+        let content: [String] =
+            form.values.filled.flatMap { [$0, $1] } + form.files.map { Digest.sha256($0.bytes).hex }
+        do {
+            let created: CreatedResource = try await once(
+                CanonicalJSON.array(content.map { .string($0) }).canonicalBytes
+            ) {
+                let outcome: Business.Outcome = try await business.perform(
+                    procedure, form.values.text, files: form.files)
+                return CreatedResource(path: Resource.entry(outcome.number).path)
+            }
+            let number: LogIndex = LogIndex(UInt64(clamping: created.number ?? 0))
+            return ResultResponse(json: await business.result(of: procedure, number).json)
+        } catch let invalid as InvalidRequest {
+            throw TokenProblem(
+                .unprocessableContent, invalid.description,
+                fields: Dictionary(
+                    uniqueKeysWithValues: invalid.problems.map { ($0.rawValue, "\($1)") }))
+        }
+    }
+}

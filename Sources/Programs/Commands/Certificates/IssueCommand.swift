@@ -1,0 +1,95 @@
+import ArgumentParser
+import Client
+import Intake
+import Ledger
+import Primitives
+import Wire
+
+struct IssueCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "issue", abstract: "Issue the D-RECs of deferred or waiting readings.",
+        discussion: """
+            The readings are submitted again, from the node's copy or from the files that you \
+            name. Give files the same options as before. They must contain every reading that the \
+            entry recorded; other rows are ignored.
+
+            Example: drec issue '#1234' readings.csv --key developer.key --account A2
+
+            Example: drec issue --all --key developer.key --account A2
+            """)
+    @OptionGroup var signing: SigningOptions
+    @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
+    @Argument(help: "Files of the readings.") var files: [String] = []
+    @Flag(help: "Issue all your readings that are deferred, were released, or wait.") var all =
+        false
+    @OptionGroup var reading: ReadFileOptions
+
+    func validate() throws {
+        guard (entry == nil) == all else { throw ValidationError("give an entry or --all") }
+    }
+
+    func run() async throws {
+        guard let entry else { return try await mintAll() }
+        let evidence = try await ReadReview(entry, signing.client)
+        let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles(recordedBy: entry)
+        guard evidence.count == UInt64(rows.count) else {
+            throw ClientFailure.refused(
+                "entry \(entry) recorded \(evidence.count.counted("reading")); "
+                    + "\(rows.count) of them are here")
+        }
+        guard evidence.holds(rows) else {
+            throw ClientFailure.refused("these are not the readings that \(entry) recorded")
+        }
+        let receipt = try await evidence.mint(try signing.signer(), rows: rows, channel: .cli)
+        if signing.node.json { return Output.raw(receipt.bytes) }
+        ReadPrinter(isJSON: false).showIssues(of: receipt)
+        let placed = receipt.events.first(V1.EnergyPlaced.self)
+        let waiting = placed?.waitingRows?.reduce(0) { $0 + $1.count } ?? 0
+        signing.report(
+            receipt,
+            waiting == 0
+                ? "\(rows.count.counted("reading")) of entry \(entry) issued"
+                : "\(waiting.counted("reading")) of entry \(entry) left waiting for an approval")
+    }
+
+    private func mintAll() async throws {
+        let signer = try signing.signer()
+        let (ready, held) = try await signer.client.readingsToMint(of: signer.account)
+        var printer = BulkPrinter(
+            "issued", by: "evidence", of: ready.count, isJSON: signing.node.json)
+        var waiting = 0
+        try await signer.mint(ready, channel: .cli) { entry, result in
+            if case .refused(let reason) = result, reason.code == .approvalMissing {
+                waiting += 1
+            } else {
+                printer.show(entry, result)
+            }
+        }
+        printer.count("held", held)
+        if waiting > 0 { printer.count("waiting", waiting) }
+        try printer.finish(["held": "waiting for a review", "waiting": "waiting for an approval"])
+    }
+
+    /// The rows of the files that the entry recorded, in the entry's order.
+    private func rowsOfFiles(recordedBy entry: LogIndex) async throws -> [ReadRow] {
+        var recorded = RecordedReads(client: signing.client, owner: try signing.account())
+        var rows: [UInt64: ReadRow] = [:]
+        for file in files {
+            var reads = try ReadRows(
+                try await reading.open(file, &recorded), batchSize: 5_000)
+            while let batch = try reads.nextBatch() {
+                recorded.forgetDevices()
+                try await recorded.resolve(batch.compactMap { try? $0.get().externalID })
+                var records: [Intake.ReadRecord] = []
+                for case .success(let record) in batch where record.start != nil {
+                    if let placed = try await recorded.placed(record) { records.append(placed) }
+                }
+                for (_, match) in try await recorded.find(records) where match.isSame {
+                    guard let read = match.read, read.entry == entry else { continue }
+                    rows[read.place] = read.row
+                }
+            }
+        }
+        return rows.keys.sorted().compactMap { rows[$0] }
+    }
+}

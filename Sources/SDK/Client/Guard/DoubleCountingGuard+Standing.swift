@@ -1,0 +1,22 @@
+import Primitives
+import Wire
+
+/// Steps that finish what began while the D-RECs were still sound. Frozen ones are left for the
+/// ledger to refuse.
+extension DoubleCountingGuard {
+    func checkStanding(_ action: ProtoAnchorCertificates) async throws {
+        let series: SeriesID = SeriesID(project: PoolID(action.project), vintage: action.vintage)
+        guard !action.refused, action.first <= action.last,
+            let range = DRECRange(series: series, eacs: action.first...action.last)
+        else { return }
+        try await client.requireUsable([range], refusing: [.doubted])
+    }
+
+    func checkStanding(_ action: ProtoSettleSale) async throws {
+        guard action.step == .deliver else { return }
+        let entry: LogIndex = LogIndex(action.sale)
+        let sales: [V1.Sale] = try await client.first(.threads([entry]))?.sales ?? []
+        guard let sale = sales.first(where: { $0.entry == entry }) else { return }
+        try await client.requireUsable(sale.ranges, refusing: [.doubted])
+    }
+}
