@@ -114,7 +114,7 @@ struct DRECCommand: AsyncParsableCommand {
                 name: "Attestation and sales",
                 subcommands: [
                     AttestationCommand.self, RegistryCommand.self, OfferCommand.self,
-                    UnitsCommand.self, PageCommand.self, SaleCommand.self, DocumentCommand.self,
+                    UnitsCommand.self, ProjectCommand.self, SaleCommand.self, DocumentCommand.self,
                 ]),
             CommandGroup(
                 name: "Audit",

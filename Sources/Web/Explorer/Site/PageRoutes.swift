@@ -66,9 +66,9 @@ package struct PageRoutes: Sendable {
         }
         page("/", router) { _ in try await HomePage(gateway: gateway, site: site).page() }
         page(FindPage.path, router) { try await FindPage(gateway: gateway, site: site).page($0) }
-        let projects: PresentationPage = PresentationPage(gateway: gateway, site: site)
-        page(PresentationPage.path, router, projects.list)
-        page(PresentationPage.path + "/{id}", router, projects.page)
+        let projects: ProjectPage = ProjectPage(gateway: gateway, site: site)
+        page(ProjectPage.path, router, projects.list)
+        page(ProjectPage.path + "/{id}", router, projects.page)
         page("/numbers", router) { _ in try await NumbersPage(gateway: gateway).page() }
         page("/network", router) { _ in try await NetworkPage(gateway: gateway).page() }
         page("/drecs/{id}", router) { try await DRECPage(gateway: gateway).page($0) }

@@ -3,7 +3,7 @@ import Client
 import LedgerSchema
 import Primitives
 
-struct PageCommand: AsyncParsableCommand {
+struct ProjectCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
         commandName: "project", abstract: "Present projects to buyers, and find them.",
         subcommands: Procedures.page + [Search.self])

@@ -8,7 +8,7 @@ import Primitives
 import Wire
 
 /// The catalogue of projects, and a project's page.
-struct PresentationPage: Sendable {
+struct ProjectPage: Sendable {
     static let path: String = "/pages"
     private static let monthsShown: Int = 12
     private static let devicesShown: Int = 6
