@@ -1,0 +1,53 @@
+import ArgumentParser
+import Client
+import Ledger
+import LedgerSchema
+import Primitives
+import Wire
+import Workflows
+
+struct RedeemCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "redeem", abstract: "Redeem D-RECs, publicly and permanently.",
+        discussion: """
+            On a terminal it first shows what will be public and asks for confirmation. It warns \
+            if the energy was generated outside the market or the period of consumption. For a \
+            report, use drec claim instead: it binds the redemptions to your claim.
+
+            Example: drec redeem 120kWh --beneficiary "Acme Kenya Ltd" --location KEN \
+            --purpose "Scope 2 report 2025" --year 2025 --key buyer.key --account A3
+            """)
+    @OptionGroup var signing: SigningOptions
+    @OptionGroup var certificates: CertificateArguments
+    @Option(help: "The organisation that used the electricity.") var beneficiary: String
+    @Option(help: "Country of consumption, such as KEN or Kenya.") var location: String
+    @Option(help: "The purpose, such as Scope 2 report 2025.") var purpose: String
+    @OptionGroup var period: ClaimedPeriod
+    @OptionGroup var question: Question
+
+    func run() async throws {
+        let period = try period.moments()
+        // The ledger takes any three letters, so a typo would stay for ever.
+        guard let country = Country.named(self.location) else {
+            throw ClientFailure.refused("--location: there is no country \(self.location)")
+        }
+        let request = RedemptionRequest(
+            try certificates.selection(vintage: self.period.year?.value),
+            Claim(beneficiary: beneficiary, location: country.code, purpose: purpose),
+            period: period, preferring: .country)
+        let preview = try await signing.trading().preview(request)
+        if let warning = preview.scope.warning { Output.note("warning: \(warning)") }
+        let count = preview.certificates.kilowattHours
+        let countries = preview.certificates.countries.map {
+            Country.named("\($0)")?.name ?? "\($0)"
+        }
+        try question.ask(
+            "\(count) kWh generated in \(countries.commaSeparated) in "
+                + "\(preview.scope.years.commaSeparated) will be redeemed for \(beneficiary) in "
+                + "\(country.code), \(purpose), \(ClaimedPeriod.words(period)). "
+                + "This is public and permanent.", mustBeAnswered: false)
+        try await signing.move(preview.certificates, by: preview.actions) {
+            "\($0) kWh redeemed for \(beneficiary)"
+        }
+    }
+}
