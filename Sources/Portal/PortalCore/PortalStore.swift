@@ -36,6 +36,7 @@ package struct PortalStore: Sendable {
             throw ClientFailure.failed(
                 "\(path) was written by a newer version of drec: install that version again")
         }
+        try queue.inDatabase(PortalSchema.preserveInboxResponses)
         try migrator.migrate(queue)
     }
 

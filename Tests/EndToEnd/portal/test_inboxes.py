@@ -101,7 +101,7 @@ class InboxTests(unittest.TestCase):
         self.portal.restart()
         self.assertEqual(len(inbox.series()), 64)
 
-    def test_samples_that_influxdb_would_take_are_dropped_without_stopping_the_logger(self):
+    def test_samples_that_influxdb_would_take_are_dropped_with_the_status_that_the_owner_chose(self):
         ahead = int(self.portal.now.timestamp()) + 3 * 3_600
         for lines, kept, reason in (
             (f"b x=1 {ahead}", 1, "is in the future: check the clock, the time zone and the precision"),
@@ -112,6 +112,10 @@ class InboxTests(unittest.TestCase):
             self.assertEqual(inbox.send("a x=1\n" + lines, "/api/v2/write?precision=s"), (204, ""))
             self.assertIn(reason, inbox.text())
             self.assertEqual(len(inbox.series()), kept)
+            for reports, status in ("yes", 400), ("no", 204):
+                inbox.do("dropped", reports=reports)
+                self.assertEqual(inbox.send("a x=1\n" + lines, "/api/v2/write?precision=s")[0], status)
+                self.assertEqual(inbox.send("a x=2")[0], 204)
 
     def test_the_panels_counters_are_suggested_and_an_inverters_output_needs_an_answer_about_batteries(self):
         device, inbox = self.portal.device("Hybrid"), self.inbox()

@@ -65,6 +65,10 @@ struct InboxPage: SourcePage {
         case (.counters, "forget"):
             try await connections.forgetUnlinkedSeries(of: connection.id)
             return .redirect(connection.path)
+        case (.counters, "dropped"):
+            try await connections.setReportsDroppedSamples(
+                values["reports"] == "yes", of: connection.id)
+            return redirect(to: connection.path, saying: .done(tr("The setting is saved.")))
         case (.payments, "days"): return try await changeDays(of: connection, values)
         case (.payments, "purposes"): return try await changePurposes(of: connection, values)
         default: return nil

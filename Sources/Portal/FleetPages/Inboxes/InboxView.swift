@@ -108,6 +108,20 @@ struct InboxView {
                 + unknown.pager)
     }
 
+    private var droppedSamples: HTML {
+        let field: HTML.FormField = .init(
+            "reports", tr("Answer with error 400 if samples are dropped"), .check,
+            value: connection.inbox?.reportsDroppedSamples == true ? "yes" : "no",
+            hint: tr(
+                """
+                A script can then notice the loss. Leave it off for loggers such as Grott, \
+                which stop after an error.
+                """), isRequired: false)
+        return .folded(
+            tr("Dropped samples"),
+            .form(connection.path, tr("Save"), .hidden("do", "dropped") + shared.form.html([field])))
+    }
+
     private var settings: HTML {
         guard shared.mayChange else { return .empty }
         let path: PortalURL = connection.path
@@ -133,7 +147,7 @@ struct InboxView {
             SenderSettings(kind: kind, address: address, secret: "SECRET").programs)
         return .card(
             tr("Settings"),
-            senders + (kind == .payments ? days + purposes : .empty)
+            senders + (kind == .payments ? days + purposes : droppedSamples)
                 + .row(buttons.joined(by: .empty)))
     }
 }

@@ -30,12 +30,12 @@ extension InboxRequest {
         let dropped: Int = try await storage.store(parsed.write, prefix: parsed.prefix)
         let full: String =
             "partial write: too many series: link them, or send only counters dropped=\(dropped)"
-        guard let problem = parsed.write.problem else {
-            // After a refusal, Venus's loader reconnects and loses linked counters' values too.
-            return InboxResponse(status: .noContent, problem: dropped > 0 ? full : nil)
+        guard dropped > 0 || parsed.write.problem != nil else {
+            return InboxResponse(status: .noContent)
         }
-        // Grott exits after any refusal, so a wrong time appears only on the inbox's page.
-        return parsed.write.hasInvalidLines
+        let problem: String = parsed.write.problem ?? full
+        // After a refusal Grott exits, and Venus's loader loses linked counters' values too.
+        return parsed.write.hasInvalidLines || storage.reportsDroppedSamples
             ? InboxResponse(.badRequest, problem)
             : InboxResponse(status: .noContent, problem: problem)
     }

@@ -48,6 +48,21 @@ package enum PortalSchema {
         return migrator
     }
 
+    /// The last migration of 0.10.0.
+    static let inboxMigration: String = "17: inboxes, samples, payments"
+
+    /// 0.10.0 answered dropped samples with 400, and scripts rely on that. This must run before the
+    /// migrations, since nothing else shows which version made an inbox.
+    static func preserveInboxResponses(in db: Database) throws {
+        guard try migrator.appliedMigrations(db).last == inboxMigration else { return }
+        try db.execute(
+            sql: """
+                UPDATE connection
+                SET inbox = json_set(inbox, '$.reportsDroppedSamples', json('true'))
+                WHERE kind = 'inbox:counters'
+                """)
+    }
+
     private static func addLater(to migrator: inout DatabaseMigrator) {
         migrator.registerMigration("14: papers, reports, basket") { db in
             for change in paperTables + [reportTable, basketTable] { try db.execute(sql: change) }
@@ -60,7 +75,7 @@ package enum PortalSchema {
                 try db.execute(sql: change)
             }
         }
-        migrator.registerMigration("17: inboxes, samples, payments") { db in
+        migrator.registerMigration(inboxMigration) { db in
             for change in inboxTables { try db.execute(sql: change) }
         }
         migrator.registerMigration("18: uploaded readings that wait for an approval") { db in

@@ -29,6 +29,8 @@ package struct Inbox: Codable, Equatable, Sendable {
     package var firstPayment: UInt64
     /// The purposes of payments that buy no days, separated by commas.
     package var ignoredPurposes: String?
+    /// Whether a write gets 400 instead of 204 if samples are dropped. Nil counts as false.
+    package var reportsDroppedSamples: Bool?
 
     package init(days: Int = 0, firstPayment: UInt64 = 0) {
         self.days = days

@@ -72,6 +72,15 @@ extension ConnectionService {
         ) { PortalStore.forgettingSeries(where: "id IN \(list: $0)") }
     }
 
+    package func setReportsDroppedSamples(_ isOn: Bool, of id: Int64) async throws {
+        try await store.write(
+            """
+            UPDATE connection
+            SET inbox = json_set(inbox, '$.reportsDroppedSamples', json(\(isOn.description)))
+            WHERE id = \(id)
+            """)
+    }
+
     package func setIgnoredPurposes(_ purposes: String, of id: Int64) async throws {
         try await store.write(
             """

@@ -19,6 +19,8 @@ package struct InboxStorage: Sendable {
         portalKey = context.keys.portalKey
     }
 
+    package var reportsDroppedSamples: Bool { connection.inbox?.reportsDroppedSamples == true }
+
     func code(of name: String) -> String { connection.code(of: name, portalKey) }
 
     /// Few loggers show a response to anybody, so the inbox's page does.
