@@ -78,6 +78,15 @@ class NameTests(unittest.TestCase):
             current = "|".join(options(commands()[name]))
             self.assertRegex(error, f"Missing value for '--({current}) ", (name, option))
 
+    def test_a_renamed_option_is_required_in_the_spelling_of_its_command(self) -> None:
+        for name, required, other in (
+            ("offer buy", "quantity", "units"), ("market buy", "units", "quantity"),
+            ("offer reduce", "quantity", "units"), ("market reduce", "units", "quantity"),
+            ("attestation attest", "file", "from"), ("verification attest", "from", "file"),
+        ):
+            found = options(commands()[name]) | options(commands()[name], shown=False)
+            self.assertEqual((found[required]["isOptional"], found[other]["isOptional"]), (False, True), name)
+
     def test_options_are_spelt_alike(self) -> None:
         synonyms = {"kwh", "kilowatt-hours", "first-day", "last-day", "since", "end", "device-kind", "type", "goal"}
         for name, command in commands().items():

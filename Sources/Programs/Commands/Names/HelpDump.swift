@@ -25,6 +25,7 @@ struct HelpDump {
         for (former, current) in FormerNames.commands.reversed() {
             var copy: Object = [:]
             edit(&help.root, at: current) { copy = $0 }
+            requireFormerOptions(in: &copy, at: current)
             copy["commandName"] = former.last
             copy["shouldDisplay"] = false
             edit(&help.root, at: former.dropLast()) {
@@ -40,9 +41,8 @@ struct HelpDump {
         var arguments: [Object] = list("arguments", of: command)
         for (former, current) in names.sorted(by: <) {
             guard let index = arguments.firstIndex(where: { name($0) == current }) else { continue }
-            // Either spelling will do, so neither is required by itself.
-            arguments[index]["isOptional"] = true
             var copy: Object = arguments[index]
+            copy["isOptional"] = true
             let spelling: Object = ["kind": "long", "name": former]
             copy["names"] = [spelling]
             copy["preferredName"] = spelling
@@ -50,6 +50,26 @@ struct HelpDump {
             arguments.append(copy)
         }
         command["arguments"] = arguments
+    }
+
+    /// Only one spelling can be marked as required. A tool that uses a command's former name
+    /// expects the former spelling.
+    private static func requireFormerOptions(in command: inout Object, at path: [String]) {
+        for (owner, names) in FormerNames.options {
+            let words: [String] = FormerNames.words(owner)
+            guard words.starts(with: path) else { continue }
+            edit(&command, at: Array(words.dropFirst(path.count))) { inner in
+                var arguments: [Object] = list("arguments", of: inner)
+                for (former, current) in names.sorted(by: <) {
+                    guard let old = arguments.firstIndex(where: { name($0) == former }),
+                        let new = arguments.firstIndex(where: { name($0) == current })
+                    else { continue }
+                    arguments[old]["isOptional"] = arguments[new]["isOptional"]
+                    arguments[new]["isOptional"] = true
+                }
+                inner["arguments"] = arguments
+            }
+        }
     }
 
     private static func edit(
