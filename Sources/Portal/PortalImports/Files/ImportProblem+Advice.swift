@@ -7,11 +7,13 @@ extension ImportProblem {
 
     /// The message for a token's client, which names the query parameters that settle it.
     package var parameterText: String {
-        var parameters = answers.map { "?\($0.choice.rawValue)=\($0.value ?? "…")" }
-        if remedy == .replace || remedy?.isConfirmation == true { parameters = ["?replace=yes"] }
-        guard !parameters.isEmpty else { return description }
-        return phrase(advising: Phrase(verbatim: "Use \(parameters.joined(separator: " or "))."))
-            .description
+        let advice: String? =
+            remedy == .replace || remedy?.isConfirmation == true
+            ? "Use ?replace=yes."
+            : answers.advice(
+                name: { "?\($0.rawValue)" }, setting: { "?\($0.choice.rawValue)=\($0.value ?? "…")" })
+        guard let advice else { return description }
+        return phrase(advising: Phrase(verbatim: advice)).description
     }
 }
 

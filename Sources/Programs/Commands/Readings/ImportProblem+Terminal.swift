@@ -17,8 +17,7 @@ extension IntakeError {
 extension Remedy {
     fileprivate var terminalAdvice: String? {
         switch self {
-        case .choose([]): nil
-        case .choose(let answers): Self.advice(answers)
+        case .choose(let answers): answers.advice(name: \.option, setting: \.option)
         case .replace: "To correct the recorded reading, send it with --replace."
         case .correct(let entry): "Attested readings are replaced with --corrects \(entry)."
         case .withdraw(let entries):
@@ -30,14 +29,6 @@ extension Remedy {
         case .takeOver: "Use drec device take-over, or --accept-doubts for a different device."
         case .update: "--update changes it."
         }
-    }
-
-    private static func advice(_ answers: [ReadAnswer]) -> String {
-        let used: String = answers.filter { $0.value != "" }.map(\.option).joined(separator: " or ")
-        guard let dropped = answers.first(where: { $0.value == "" })?.choice.option else {
-            return "Use \(used)."
-        }
-        return used.isEmpty ? "Leave out \(dropped)." : "Use \(used), or leave out \(dropped)."
     }
 }
 
