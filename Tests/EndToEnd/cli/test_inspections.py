@@ -6,6 +6,7 @@ import pathlib
 import verify_inspections
 from harness import processes
 from harness.claims import ClaimNetwork, hours, nairobi
+from harness.portal_client import Client
 from harness.running_network import REFUSED
 from harness.settings import DREC
 
@@ -43,7 +44,18 @@ class InspectionTests(ClaimNetwork):
         checked = json.loads(processes.run([DREC, "verify", archive, "--genesis", str(self.genesis), "--json"]).stdout)
         self.assertEqual(checked["inspections"][-1], {**expected, "holds": True})
         self.assertEqual(verify_inspections.inspections(pathlib.Path(archive)), checked["inspections"])
+        status, sample = self.resolve(shown)
+        self.assertEqual((status, sample["frameWattHours"]), (200, shown["frameWattHours"]))
+        self.assertEqual(sum(device["draws"] for device in sample["devices"]), shown["plan"]["draws"])
+        for wrong in {"start": "2026-06-01T25:00:00Z"}, {"producer": "D1"}, {"ranges": ["all"]}, {"draws": 2**32 + 1}:
+            self.assertEqual(self.resolve(shown, **wrong)[0], 400, wrong)
         return shown
+
+    def resolve(self, shown, **changes):
+        query = {"plan": shown["plan"] | changes, "before": shown["entry"], "seed": shown["seed"]}
+        status, _, text = Client(self.network.member).ask(
+            "POST", "/v1/samples/resolve", body=json.dumps(query), headers={"Content-Type": "application/json"})
+        return status, json.loads(text)
 
     def page(self, drecs):
         return self.network.get(f"/drecs/{drecs}")[1].decode()

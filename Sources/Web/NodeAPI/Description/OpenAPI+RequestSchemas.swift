@@ -21,9 +21,14 @@ extension OpenAPI {
             ], optional: ["replaces", "deferred"]),
         "SampleQuery": .object(
             [
-                "plan": .open("InspectionPlan in Protobuf's JSON."), "seed": .hash,
+                "plan": .anyOf(["InspectionPlan", "ProtobufInspectionPlan"]), "seed": .hash,
                 "before": .described(.number, "The entry of the draw; by default the log's end."),
             ], optional: ["before"]),
+        "ProtobufInspectionPlan": .object(
+            [
+                "start": .number, "end": .number, "producer": .number, "draws": .number,
+                "ranges": .list(.open("Range in Protobuf's JSON.")),
+            ], optional: ["start", "producer", "ranges"]),
         "ContentsNode": .object(["network": .hash, "node": .hash]),
         "ContentsQuery": .object([
             "documents": .list(

@@ -4,7 +4,6 @@ import Hummingbird
 import Ledger
 import LedgerSchema
 import Primitives
-import SwiftProtobuf
 import Wire
 
 extension MemberRoutes {
@@ -20,8 +19,7 @@ extension MemberRoutes {
             let body: JSONMembers = try await JSONMembers(
                 parsing: Self.json(of: request), names: ["plan", "before", "seed"])
             let plan: ProtoInspectionPlan = try body.value("plan", "a valid plan") { json in
-                let plan: ProtoInspectionPlan? = try? ProtoInspectionPlan(
-                    jsonUTF8Bytes: json.canonicalBytes)
+                let plan: ProtoInspectionPlan? = .init(requested: json)
                 return plan?.isValid == true ? plan : nil
             }
             let before: UInt64? =
