@@ -92,7 +92,7 @@ extension ProposalRecord: NumberedItem {
         "proposals", Phrase("Proposals"), verb: "pending list",
         count: { Phrase("{count} proposal", plural: "{count} proposals", count: $0) },
         filters: [
-            Filter(.proposalStatus, "status", "Status", .choice(ProtoProposalStatus.self)) {
+            Filter(.proposalStatus, "status", "Status", .choice(ProtoProposalStatus.self), isExact: false) {
                 [.choice($0.value.status)]
             }
         ])
@@ -104,9 +104,14 @@ extension ProposalRecord: NumberedItem {
         -> ProposalRecord?
     {
         let state: any StateReader = records.state
-        guard let value = try state.proposal(LogIndex(number)), let action = value.body.action,
+        guard var value = try state.proposal(LogIndex(number)), let action = value.body.action,
             let set = try state.authorities()
         else { return nil }
+        // The ledger takes no vote after the deadline, but notes the end only in its next block.
+        if value.status == .open, value.expires <= records.time.rawValue {
+            value.status = .lapsed
+            value.ended = value.expires
+        }
         var record: ProposalRecord = ProposalRecord(entry: LogIndex(number), value: value)
         record.votes = try state.votes(of: value.approvals, in: set)
         record.quorum = set.quorum

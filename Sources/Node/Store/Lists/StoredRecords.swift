@@ -135,6 +135,9 @@ package struct StoredRecords: RecordReader {
                 switch filter.facet {
                 case .deviceOwner: try access.run(.deviceAfter, of: value.posting)
                 case .transactionAccount: try access.run(.accountEntryBefore, of: value.posting)
+                // The index has an expired proposal as open until the next block.
+                case .proposalStatus where value == .choice(ProtoProposalStatus.lapsed):
+                    try all(Item.numbers)
                 default: try access.run(filter.facet, value.posting, descending: isDescending)
                 }
             }
