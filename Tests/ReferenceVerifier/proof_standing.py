@@ -137,6 +137,16 @@ class Standing:
             "warnings": list(self.warnings()),
             "limits": list(self.limits()) if parts else []}
 
+    def fault(self):
+        """The sentence that must follow the verdict if energy is withdrawn, frozen or doubted."""
+        counts = collections.Counter()
+        for place, verdict, *_ in self.parts():
+            counts[verdict] += place[3] - place[2] + 1
+        worst = next(filter(counts.get, FAULTS), None)
+        if worst is None:
+            return ""
+        return f" But {counts[worst]} of {counts.total()} kWh {'is' if counts[worst] == 1 else 'are'} {worst}."
+
     def limits(self):
         for (project, vintage), total in self.unlocated.items():
             yield (f"{total} Wh of DREC{project}-{vintage} are frozen, and this file does not show where. "

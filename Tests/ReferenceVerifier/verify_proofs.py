@@ -8,8 +8,8 @@ messages' fields, proof_sales.py escrow and consents, proof_parts.py the parts o
     verify_proofs.py FILE --genesis genesis.json [--require-witness K] [--min-checkpoint FILE]
 
 Prints a line for each step, and where all that is mandatory holds who verified the energy, what is frozen, what
-official registries issued and retired, the standing, and the fields shown of a profile. It ends with 0 only then.
-Needs PyNaCl.
+official registries issued and retired, the standing, and the fields shown of a profile. It exits with 0 only then.
+The last line is the verdict. Needs PyNaCl.
 """
 
 import argparse
@@ -767,11 +767,14 @@ def main():
     parser.add_argument("--min-checkpoint")
     asked = parser.parse_args()
     minimum = None
-    if asked.min_checkpoint:
-        with open(asked.min_checkpoint, encoding="utf-8") as note:
-            minimum = checkpoint_of(note.read())
-    with open(asked.file, "rb") as file, open(asked.genesis, "rb") as genesis:
-        proof = Proof(file.read(), genesis.read(), asked.require_witness, minimum).run()
+    try:
+        if asked.min_checkpoint:
+            with open(asked.min_checkpoint, encoding="utf-8") as note:
+                minimum = checkpoint_of(note.read())
+        with open(asked.file, "rb") as file, open(asked.genesis, "rb") as genesis:
+            proof = Proof(file.read(), genesis.read(), asked.require_witness, minimum).run()
+    except (OSError, Refused, UnicodeError) as error:
+        sys.exit(f"Nothing was checked: {error}")
     for step in STEPS:
         print(f"{step:12}{proof.verdicts[step]:11}{proof.reasons.get(step, '')}".rstrip())
     if proof.holds:
@@ -779,6 +782,7 @@ def main():
         print("".join(line + "\n" for line in found), end="")
     elif proof.is_proved:
         print("The fields that it shows of a profile are not the registered ones.")
+    print(f"The proof holds.{proof.fault()}" if proof.holds else "The proof does not hold.")
     return 0 if proof.holds else 1
 
 

@@ -109,7 +109,9 @@ class ForgedVerifiedEnergyTests(ForgedProofTests):
             result = subprocess.run(
                 [sys.executable, "-B", verify_proofs.__file__, paths[0], "--genesis", paths[1]], capture_output=True,
                 encoding="utf-8", timeout=processes.PATIENCE)
-            self.assertEqual(result.stdout.splitlines()[len(verify_proofs.STEPS):],
+            self.assertEqual(result.stdout.splitlines()[len(verify_proofs.STEPS):-1],
                              [*lines, "A proof of D-RECs omits reviews and suspensions of accounts and devices.",
                               "A proof cannot show that no other range has the same energy."], result)
+            own = processes.run([DREC, "verify", paths[0], "--genesis", paths[1]])
+            self.assertEqual(result.stdout.splitlines()[-1], own.stdout.splitlines()[-1])
             self.assertEqual(result.returncode, 0)
