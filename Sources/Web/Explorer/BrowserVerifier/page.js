@@ -334,5 +334,11 @@ function askForAddress() {
 say("");
 byId("result").replaceChildren();
 for (const part of document.querySelectorAll("[data-node]")) part.hidden = isSaved;
+if (isSaved) {
+  byId("about").textContent = tr("Your browser checks where each watt-hour came from, who owned "
+    + "it, and whether it was redeemed. This page works offline and sends nothing.");
+  byId("drop").firstElementChild.textContent =
+    tr("Choose a proof and its network’s genesis file, or drop them anywhere on this page:");
+}
 listen();
 askForAddress();
