@@ -20,8 +20,8 @@ struct Freshness: Sendable {
     /// Asked on each new link, so that it is known who answers at all.
     static let acquaintance: UInt64 = 1 << 61
 
-    /// What was asked last; questions are counted from 1.
-    private(set) var asked: UInt64 = 0
+    /// The number of the last question.
+    private(set) var asked: UInt64
     private(set) var question: Question?
     /// The last question that enough have answered, and how far they were.
     private(set) var answered: (number: UInt64, horizon: View) = (0, View(0))
@@ -30,6 +30,8 @@ struct Freshness: Sendable {
     /// Authorities with a link, and those that have answered any question.
     private var linked: Set<PublicKey> = []
     private var answerers: Set<PublicKey> = []
+
+    init(after number: UInt64 = 0) { asked = number }
 
     mutating func connect(_ key: PublicKey) { linked.insert(key) }
     mutating func disconnect(_ key: PublicKey) { linked.remove(key) }
@@ -73,6 +75,14 @@ struct Freshness: Sendable {
 }
 
 extension ReplicaMachine {
+    /// Numbers this process's questions apart from those before a restart, whose answers may still
+    /// arrive and would pass for fresh ones. Call it before the first event.
+    ///
+    /// - Parameter offset: far from that of the node's earlier processes; a random number will do.
+    package mutating func numberQuestions(from offset: UInt64) {
+        freshness = Freshness(after: offset % (Freshness.acquaintance / 2))
+    }
+
     /// Whether the final state has all that was final when something came in.
     ///
     /// - Parameter question: the last one before that.

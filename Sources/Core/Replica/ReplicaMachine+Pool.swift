@@ -93,20 +93,21 @@ extension ReplicaMachine {
     private mutating func refuseUntilValid(_ tip: BlockTip, presumes: Bool) throws -> Bool {
         var execution = try trial(on: tip)
         var refusals: [(entry: Mempool.Entry, reason: Refusal)] = []
-        var isValid = false
+        var valid: Mempool.Entry?
         for entry in pool.entries {
             do {
                 if !presumes || !entry.isPresumedValid {
                     _ = try execution.apply(entry.transaction.transaction)
                 }
-                isValid = true
+                valid = entry
                 break
             } catch let refusal as Refusal {
                 refusals.append((entry, refusal))
             }
         }
         for (entry, reason) in refusals { refuse(entry, reason) }
-        return isValid
+        if let valid { shareIfHeld(valid) }
+        return valid != nil
     }
 
     /// The rules as they would judge a block that is made now.

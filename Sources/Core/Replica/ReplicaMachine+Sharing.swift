@@ -73,6 +73,19 @@ extension ReplicaMachine {
         if forwardDue == nil { armForward() }
     }
 
+    /// Forwards a valid transaction that was invalid when it arrived. Time alone can cause that,
+    /// and a network at rest makes no block that would have it tried again.
+    mutating func shareIfHeld(_ entry: Mempool.Entry) {
+        let id: Digest = entry.transaction.id
+        guard !entry.isShared, unshared.outlook?.base == head.hash,
+            let index = unshared.held.firstIndex(of: id)
+        else { return }
+        unshared.held.remove(at: index)
+        pool.markShared(id)
+        effects.append(.forward([entry.transaction.transaction]))
+        if forwardDue == nil { armForward() }
+    }
+
     private func holds(
         _ entry: Mempool.Entry, in execution: inout BlockExecution
     ) throws -> Bool {

@@ -25,6 +25,7 @@ extension Simulation {
             return
         }
         node.life += 1
+        node.machine?.numberQuestions(from: UInt64(node.life) << 32)
         say("node \(index) begins at height \(node.disk.head.height)")
         recordStart(index)
         try tell(.started, index)

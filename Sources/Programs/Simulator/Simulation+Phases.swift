@@ -173,6 +173,16 @@ extension Simulation {
         }
     }
 
+    /// Milliseconds for the first transaction after a rest. `Simulator.md` derives them.
+    private var wakeLimit: UInt64 {
+        if scenario.distanceMilliseconds > 0 { return patience }
+        guard scenario.amnesiac != nil || !scenario.lostDisks.isEmpty else { return 1_500 }
+        let timeouts: [UInt64] = nodes.compactMap(\.machine?.consensus).map {
+            $0.parameters.leaderTimeoutMilliseconds << UInt64($0.timerDoublings)
+        }
+        return 1_000 + ReplicaLimits.viewsAfterLoss * timeouts.reduce(0, max)
+    }
+
     /// L3: a network at rest makes no blocks and next to no traffic, and wakes at once.
     private func expectIdleness() throws {
         let chats = scenario.defect == .chatter
@@ -199,11 +209,7 @@ extension Simulation {
         let bytes = workload.account()
         guard let id = memo.transaction(bytes, network: world.network)?.id else { return }
         try submit(bytes)
-        // A member that lost its votes may have the turn and must let it pass (D5).
-        let isRestored = scenario.amnesiac != nil || !scenario.lostDisks.isEmpty
-        var limit: UInt64 = isRestored ? 5_000 : 1_500
-        if scenario.distanceMilliseconds > 0 { limit = patience }
-        if try !run(for: limit, until: { self.auditor.isFinal(id) }) {
+        if try !run(for: wakeLimit, until: { self.auditor.isFinal(id) }) {
             auditor.report("L3", "the first transaction after a rest is not final promptly")
         }
     }

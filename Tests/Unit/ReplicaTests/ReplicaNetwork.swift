@@ -159,6 +159,7 @@ struct ReplicaNetwork {
             word: mayResume ? ResumptionWord(givesUpLostBlocks: givesUpLostBlocks) : nil,
             succession: succession, deviations: process.deviations)
         processes[index].life += 1
+        processes[index].machine?.numberQuestions(from: UInt64(process.life) << 32)
         try tell(.started, index)
         // Links come up in both directions.
         for other in processes.indices where other != index && canTalk(index, other) {

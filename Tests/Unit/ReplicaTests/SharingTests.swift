@@ -76,6 +76,38 @@ struct SharingTests {
         #expect(network.height(0) == height)
     }
 
+    @Test("A transaction that time alone makes valid is passed on", arguments: 0...3)
+    func validInTime(_ index: Int) throws {
+        var network = try Self.settled()
+        try network.run(for: 10_000)
+        // By this clock it has expired, until the clock is corrected.
+        network.processes[index].clockOffset = 13 * 3_600_000
+        let id = try network.submit(Self.profile(&network), to: index)
+        network.processes[index].clockOffset = 0
+        #expect(try network.run(for: 1_500) { $0.areFinal([id]) })
+        #expect(try network.audit() == [])
+    }
+
+    @Test("Answers to a question from before a restart do not show that a node is up to date")
+    func earlierAnswers() throws {
+        var network = try Self.settled()
+        var answers: [Int: PeerMessage] = [:]
+        for index in 1...3 {
+            network.processes[index].lie = { message in
+                guard case .hello(let hello) = message, hello.answers > 0 else { return message }
+                if answers[index] == nil { answers[index] = message }
+                return answers[index, default: message]
+            }
+        }
+        for inquiry: UInt64 in 1...2 {
+            try network.tell(.inquired(inquiry), 0)
+            try network.run(for: 500)
+            network.crash(0)
+            try network.begin(0)
+        }
+        #expect(network.processes[0].upToDate == [1])
+    }
+
     @Test("Of two that exclude each other, given to two nodes at once, one is refused for now")
     func rivals() throws {
         var network = try Self.settled()

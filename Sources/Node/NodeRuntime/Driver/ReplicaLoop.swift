@@ -50,6 +50,7 @@ struct ReplicaLoop {
             opening: driver.store, network: driver.network, safety: driver.safety,
             signer: driver.signer, word: driver.word,
             parameters: ConsensusParameters(parameters))
+        machine.numberQuestions(from: UInt64.random(in: 0...UInt64.max))
         directory = PeerDirectory(
             ownKey: driver.peers?.tlsKey.publicKey, addresses: driver.peers?.addresses ?? [:])
         guard driver.peering != nil || machine.committee.count == 1 && machine.isAuthority else {
