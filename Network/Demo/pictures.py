@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Follows the manual's tutorial in Chromium against Network/run, and takes its pictures and the README's.
 
+It also saves the README's sample: the proof of the tutorial's certificate, its genesis file and the verification page.
 Fails if a step does not give what the tutorial says. DREC and the port variables apply as for Network/run.
 """
 
@@ -14,12 +15,15 @@ import subprocess
 import sys
 import tempfile
 import time
+import urllib.parse
+import urllib.request
 from collections.abc import Iterator
 
 from playwright.sync_api import Locator, Page, expect, sync_playwright
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 MANUAL = ROOT / "Sources/Manual"
+SAMPLE: pathlib.Path = ROOT / "Network/Sample/Proof"
 READINGS = "Network/Sample/Tutorial/june-2024.csv"
 #: Seconds for each step: a debug build on a busy machine is slow.
 TIMEOUT = 300
@@ -208,6 +212,17 @@ def verify(reader: Reader) -> None:
     reader.photograph("verify", reader.main.locator("dl code").last, reader.main.get_by_role("status"))
 
 
+def save_sample(node_url: str, folder: pathlib.Path) -> None:
+    folder.mkdir(exist_ok=True)
+    for name, path in (
+        ("verify.html", "/verify"),
+        ("genesis.json", "/v1/genesis"),
+        ("proof.json", "/v1/drecs/DREC105-2024-1..200/proof"),
+    ):
+        with urllib.request.urlopen(urllib.parse.urljoin(node_url, path), timeout=TIMEOUT) as response:
+            (folder / name).write_bytes(response.read())
+
+
 def review(reader: Reader) -> None:
     reader.log_in("as an auditor", "auditor", "Clear View Audits")
     reader.open("Reviews")
@@ -224,11 +239,12 @@ def main() -> None:
     parser.add_argument(
         "--into",
         type=pathlib.Path,
-        default=MANUAL / "Pictures",
         metavar="DIR",
-        help="directory for the PNG files (default: the manual's Pictures)",
+        help="directory for all files (default: the manual's Pictures, and Network/Sample/Proof)",
     )
-    pictures: pathlib.Path = parser.parse_args().into
+    into: pathlib.Path | None = parser.parse_args().into
+    pictures: pathlib.Path = into or MANUAL / "Pictures"
+    sample: pathlib.Path = into or SAMPLE
     chromium = shutil.which("chromium-headless-shell") or shutil.which("chromium") or shutil.which("chromium-browser")
     if chromium is None:
         sys.exit("Chromium is not installed: install the package chromium-headless-shell.")
@@ -247,7 +263,8 @@ def main() -> None:
         reader = Reader(page, output, pictures)
         for part in (get_certificates, transfer, redeem, verify, review):
             part(reader)
-    print(f"The tutorial works. Its pictures are in {pictures}.")
+        save_sample(page.url, sample)
+    print(f"The tutorial works. Its pictures are in {pictures}, and its proof is in {sample}.")
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 """The README's two commands: the demo runs, and a machine's problems get one sentence and leave no process."""
 
+import json
 import os
 import pathlib
 import re
@@ -15,7 +16,7 @@ from harness import processes
 from harness.cluster import bare_environment
 from harness.demo import DEMO, demo_environment
 from harness.processes import PATIENCE, poll
-from harness.settings import DREC, ROOT
+from harness.settings import DREC, ROOT, SAMPLE_PROOF
 
 
 def running_in(folder):
@@ -64,11 +65,13 @@ def clone(folder):
     return Clone(folder)
 
 
-@pytest.mark.smoke
 @pytest.mark.heavy
 def test_the_demo_runs_to_its_end_and_leaves_nothing(folder):
     result = processes.run([DEMO, "--once"], env=demo_environment(folder), timeout=3 * PATIENCE, check=True)
     assert "The proof holds." in result.stdout
+    summary = result.stdout[result.stdout.index("== What happened"):]
+    assert len(summary.splitlines()) <= 12
+    assert summary.partition("== What to open")[0] in pathlib.Path(ROOT, "README.md").read_text(encoding="utf-8")
     assert result.stdout.endswith(f"The demo is complete. This demo runs {DREC}, which DREC names.\n")
     assert (running_in(folder), os.listdir(folder)) == ([], [])
 
@@ -80,7 +83,9 @@ def test_the_tutorial_works_and_its_pictures_can_be_retaken(folder):
     processes.run([sys.executable, "-B", os.path.join(ROOT, "Network", "Demo", "pictures.py"), "--into", taken],
                   env=demo_environment(folder), timeout=4 * PATIENCE, check=True)
     kept = pathlib.Path(ROOT, "Sources", "Manual", "Pictures").glob("*.png")
-    assert sorted(os.listdir(taken)) == sorted(path.name for path in kept)
+    assert sorted(os.listdir(taken)) == sorted(path.name for path in [*kept, *SAMPLE_PROOF.iterdir()])
+    new, saved = (json.loads((place / "proof.json").read_text()) for place in (taken, SAMPLE_PROOF))
+    assert (new["mediaType"], set(new)) == (saved["mediaType"], set(saved)), "Run Tests/run --pictures."
 
 
 @pytest.mark.heavy
@@ -177,7 +182,7 @@ SKIPPING_TESTS = {
 
 
 @pytest.mark.parametrize("kind", SKIPPING_TESTS)
-def test_an_unexpected_skip_fails_the_full_tier_only(folder, kind):
+def test_an_unexpected_skip_fails_only_with_strict_skips(folder, kind):
     shutil.copy(os.path.join(ROOT, "Tests", "conftest.py"), folder)
     (folder / "test_skipping.py").write_text(SKIPPING_TESTS[kind])
     (folder / "test_expected.py").write_text("import pytest\ndef test(): pytest.skip('DREC_DATA is not set')")
