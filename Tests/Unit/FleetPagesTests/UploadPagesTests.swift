@@ -228,4 +228,13 @@ import Wire
             ReadQuestion.unitMissing(column: "--unit x").problem.parameterText
                 == "The file does not say the unit of “--unit x”. Use ?unit=kWh or ?unit=Wh.")
     }
+
+    @Test(arguments: [
+        ([ReadAnswer(.unit, "")], "Leave out ?unit."),
+        ([ReadAnswer(.only, "a"), ReadAnswer(.device, "")], "?only=a, or leave out ?device."),
+    ])
+    func `a wrong parameter is to be left out, not emptied`(answers: [ReadAnswer], end: String) {
+        let problem = ImportProblem(Phrase(verbatim: "Wrong."), remedy: .choose(answers))
+        #expect(problem.parameterText.hasSuffix(end))
+    }
 }
