@@ -45,7 +45,8 @@ ensure_python() {
     fi
     # Tests run the manual's commands, which say python3.
     export PATH=$environment/bin:$PATH:$root/.build/tools/usr/bin PYTHONPYCACHEPREFIX=$root/.build/pycache
-    unset PYTHONPATH PYTHONHOME
+    # Without its cache of bytecode, each Python process would compile all its imports again.
+    unset PYTHONPATH PYTHONHOME PYTHONDONTWRITEBYTECODE
 }
 
 missing_browser() { missing_commands chromium-headless-shell:chromium-headless-shell; }
@@ -55,7 +56,6 @@ missing_tools() {
     missing_commands cc:gcc make:make curl:curl openssl:openssl sqlite3:sqlite3 protoc:protobuf-compiler \
         pdftoppm:poppler-utils zbarimg:zbar-tools go:golang-go debootstrap:debootstrap ip:iproute2 iptables:iptables \
         msmtp:msmtp softhsm2-util:softhsm2 spin:spin bwrap:bubblewrap lintian:lintian gdb:gdb
-    [ "${DREC_TIER:-}" != large ] || missing_commands buildah:buildah
     [ -d "${DREC_GOPATH:-/usr/share/gocode}/src/golang.org/x/mod" ] || echo golang-golang-x-mod-dev
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing_commands initdb:postgresql
 }
@@ -75,6 +75,7 @@ ensure_prometheus() {
         fail "Debian's package prometheus could not be fetched: put it and promtool on the PATH, then start again."
 }
 
+# The arguments are further functions that print missing packages.
 ensure_tools() {
     local settings=/etc/postgresql-common/createcluster.conf
     # The tests start their own PostgreSQL server; Debian's package would start another.
@@ -82,7 +83,7 @@ ensure_tools() {
         as_root mkdir -p ${settings%/*} 2>/dev/null; then
         echo "create_main_cluster = false" | as_root tee $settings >/dev/null
     fi
-    ensure_packages missing_libraries missing_python missing_tools missing_packaging_tools
+    ensure_packages missing_libraries missing_python missing_tools missing_packaging_tools "$@"
     ensure_python
     ensure_prometheus
     run_interruptible "$root/Tests/build-older-sodium" "$root/.build/older-sodium" ||

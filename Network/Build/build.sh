@@ -10,7 +10,7 @@ build_wrapper=()
 
 # Prints a line each minute, and errors in full. SwiftPM's whole output is in .build/build.log.
 build() {
-    local configuration=$1 flags=() library=$root/Network/Build/StandardLibrary log reporter status=0
+    local configuration=$1 flags=() library=$root/Network/Build/StandardLibrary log reporter resources status=0
     shift
     if [ "$configuration" = debug ]; then
         # Line tables are enough for backtraces and profiles, and are quicker to write and to link.
@@ -28,6 +28,13 @@ build() {
             -Xcxx "-fmodule-map-file=$library/module.modulemap" -Xcxx "--include=$library/headers.h")
         # The toolchain's linker is several times faster than the system's.
         flags+=(-Xswiftc -use-ld=lld)
+        # Otherwise each process finds its generic types by name, and searches all conformances for each one.
+        flags+=(-Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors)
+        # The script swift-frontend sets flags for single modules. The driver would look for Swift's libraries beside it.
+        resources=$(swift -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p')
+        export DREC_SWIFT_FRONTEND=${resources%/lib/swift}/bin/swift-frontend
+        flags+=(-Xswiftc -driver-use-frontend-path -Xswiftc "$root/Network/Build/swift-frontend"
+            -Xswiftc -resource-dir -Xswiftc "$resources")
     fi
     mkdir -p -- "$root/.build"
     log=$root/.build/build.log

@@ -30,16 +30,21 @@ struct CodeBlanking {
     }
 
     private mutating func keep(_ count: Int) {
-        output += input[position..<min(position + count, input.count)]
-        position += count
+        let end = position + count
+        while position < end, position < input.count {
+            output.append(input[position])
+            position += 1
+        }
     }
 
     private mutating func hide(_ count: Int) {
-        for byte in input[position..<min(position + count, input.count)] {
+        let end = position + count
+        while position < end, position < input.count {
+            let byte = input[position]
+            position += 1
             // One space for a character of several bytes.
             if byte & 0xC0 != 0x80 { output.append(byte == Ascii.newline ? byte : Ascii.space) }
         }
-        position += count
     }
 
     private mutating func step() {

@@ -46,6 +46,7 @@ struct Declaration: Equatable {
     }
 
     private init?(line: Substring, number: Int, depth: Int) {
+        guard Self.kinds.contains(where: { line.mentions(String($0)) }) else { return nil }
         var rest = line.trimmed
         while rest.first == "@" {
             rest = rest.dropFirst().drop { $0.continuesName }

@@ -60,6 +60,7 @@ struct ForbiddenWords {
             let rules = Self.rules.filter { rule in
                 (rule.only?.contains(file.target) ?? true) && !rule.except.contains(file.target)
                     && !exemptions.contains { $0.path == file.path && $0.text == rule.text }
+                    && file.mentions(String(rule.text.prefix { $0 != " " }))
             }
             return rules.flatMap { rule in
                 let pattern = WordPattern(rule.text)
@@ -84,19 +85,19 @@ struct ForbiddenWords {
 
 /// A piece of code to look for, not inside of longer names.
 struct WordPattern {
-    private let pieces: [Substring]
+    private let pieces: [String]
     private let startsInName: Bool
     private let endsInName: Bool
 
     init(_ text: String) {
-        pieces = text.split(separator: " ")
+        pieces = text.split(separator: " ").map(String.init)
         startsInName = text.first?.continuesName == true
         endsInName = text.last?.continuesName == true
     }
 
     func occurs(in line: Substring) -> Bool {
         // Most lines have none of it: the search for a piece is quick, the rest is not.
-        guard pieces.allSatisfy({ line.contains($0) }) else { return false }
+        guard line.mentions(pieces[0]) else { return false }
         let bytes = Array(line.utf8)
         return bytes.indices.contains { start in
             if startsInName, start > 0, Self.continuesName(bytes[start - 1]) { return false }

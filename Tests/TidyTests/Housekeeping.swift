@@ -36,7 +36,7 @@ enum Housekeeping {
     static func pathViolations(in text: String, of path: String) -> [Violation] {
         let patterns = machinePaths.filter { !($0.contains("swift") && mayLook.contains(path)) }
         // Most files have none of them: a look at the whole text is quicker than one at each line.
-        guard patterns.contains(where: { text.contains($0) }) else { return [] }
+        guard patterns.contains(where: { strstr(text, $0) != nil }) else { return [] }
         let lines = zip(1..., text.split(separator: "\n", omittingEmptySubsequences: false))
         return lines.flatMap { number, line in
             patterns.filter { isPathStart($0, in: line) }.map {

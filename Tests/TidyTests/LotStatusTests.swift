@@ -21,6 +21,7 @@ import Testing
         files.filter {
             Self.targets.contains($0.target) && !Self.exempt.contains(where: $0.path.hasPrefix)
         }
+        .filter { (Self.words + [".lots(", "lots?"]).contains(where: $0.mentions) }
         .flatMap { file in
             zip(1..., file.lines).filter { _, line in
                 Self.words.contains { line.contains($0) }

@@ -16,7 +16,8 @@ import Testing
             remedy: "use the context's clock",
             targets: Layer.portal.targets.union(["Workflows"])),
         Rule(
-            texts: ["\"/my"], remedy: "use PortalURL", owners: ["Sources/Portal/PortalCore/Links/"]),
+            texts: ["\"/my"], remedy: "use PortalURL",
+            owners: ["Sources/Portal/PortalCore/Links/"]),
         Rule(
             texts: ["SELECT ", "UPDATE ", "DELETE FROM", "INSERT "], remedy: "call a service",
             targets: Layer.portal.targets.subtracting([
@@ -32,14 +33,16 @@ import Testing
 
     private func violations(in files: [SourceFile]) -> [Violation] {
         Self.rules.flatMap { rule in
-            files.filter { rule.targets.contains($0.target) }
-                .filter { !rule.owners.contains(where: $0.path.hasPrefix) }
-                .flatMap { file in
-                    zip(1..., file.lines).filter { _, line in
-                        rule.texts.contains { line.contains($0) }
-                    }
-                    .map { Violation(file.path, $0.0, rule.remedy) }
+            files.filter {
+                rule.targets.contains($0.target) && rule.texts.contains(where: $0.mentions)
+            }
+            .filter { !rule.owners.contains(where: $0.path.hasPrefix) }
+            .flatMap { file in
+                zip(1..., file.lines).filter { _, line in
+                    rule.texts.contains { line.contains($0) }
                 }
+                .map { Violation(file.path, $0.0, rule.remedy) }
+            }
         }
     }
 

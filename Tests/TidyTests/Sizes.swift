@@ -67,8 +67,8 @@ enum Sizes {
     /// The name of what a line begins to declare, nil if it declares nothing with a body.
     private static func declaration(_ line: Substring) -> (name: String, isProperty: Bool)? {
         guard
-            line.contains("func ") || line.contains("init") || line.contains("subscript")
-                || line.contains("var ") || line.contains("deinit")
+            line.mentions("func ") || line.mentions("init") || line.mentions("subscript")
+                || line.mentions("var ") || line.mentions("deinit")
         else { return nil }
         var rest = line.trimmed
         while rest.first == "@" {

@@ -9,6 +9,7 @@ extension SourceFile {
             "struct", "class", "enum", "protocol", "typealias", "func", "let", "var", "actor",
         ]
         return zip(1..., code).compactMap { number, line in
+            guard line.mentions("import") else { return nil }
             var words = line.words[...]
             while let word = words.first, before.contains(word) { words.removeFirst() }
             guard words.first == "import" else { return nil }

@@ -1,3 +1,5 @@
+import Foundation
+
 /// A Swift file as the checks read it: line by line, as written and as bare code.
 struct SourceFile {
     /// Relative to the repository, `Sources/Core/Ledger/Refusal.swift`.
@@ -6,9 +8,11 @@ struct SourceFile {
     let lines: [Substring]
     /// The same lines with the contents of comments and string literals replaced by spaces.
     let code: [Substring]
+    private let text: String
 
     init(path: String, text: String) {
         self.path = path
+        self.text = text
         lines = SourceFile.split(text)
         code = SourceFile.split(CodeBlanking.blank(text))
     }
@@ -27,11 +31,19 @@ struct SourceFile {
         return String(folders.dropFirst(isGrouped ? 2 : 1).first ?? "")
     }
 
+    /// Much quicker than a search of each line, so checks use it to skip most files.
+    func mentions(_ piece: String) -> Bool { strstr(text, piece) != nil }
+
     private static func split(_ text: String) -> [Substring] {
-        var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        var lines = text.components(separatedBy: "\n").map { $0[...] }
         if lines.last?.isEmpty == true { lines.removeLast() }
         return lines
     }
+}
+
+extension Substring {
+    /// Much quicker than `contains`, which compares characters.
+    func mentions(_ piece: String) -> Bool { withCString { strstr($0, piece) != nil } }
 }
 
 extension Character {

@@ -20,14 +20,14 @@ import Testing
 
     private func violations(in files: [SourceFile]) -> [Violation] {
         var aliases: Set<Substring> = []
-        for file in files {
+        for file in files where file.mentions("typealias ") {
             for (index, line) in file.code.enumerated() where line.contains("typealias ") {
                 let value = line.hasSuffix("=") ? file.code[index + 1] : line
                 guard value.contains("->") else { continue }
                 aliases.formUnion(line.words.drop { $0 != "typealias" }.dropFirst().prefix(1))
             }
         }
-        return files.flatMap { file in
+        return files.filter { $0.mentions("@TaskLocal") }.flatMap { file in
             file.code.enumerated().filter { _, line in
                 line.contains("@TaskLocal")
                     && (line.contains("->") || !aliases.isDisjoint(with: line.words))

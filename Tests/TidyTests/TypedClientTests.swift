@@ -29,6 +29,7 @@ import Testing
 
     private func violations(in files: [SourceFile]) -> [Violation] {
         files.filter { Self.targets.contains($0.target) && !Self.exempt.contains($0.path) }
+            .filter { (Self.untyped + ["/v1/"]).contains(where: $0.mentions) }
             .flatMap { file in
                 let declaresRoutes = Self.routeFolders.contains(where: file.path.hasPrefix)
                 return zip(1..., file.lines).compactMap { number, line -> Violation? in

@@ -57,6 +57,7 @@ struct MetricsTests {
         var names: Set<String> = []
         for case let file as URL in files where file.pathExtension == "swift" {
             let text = try String(contentsOf: file, encoding: .utf8)
+            guard strstr(text, "drec_") != nil else { continue }
             for call in [#"label: ""#, #"setGauge("#, #"set("#] {
                 for part in text.components(separatedBy: call).dropFirst() {
                     let name = part.trimmingPrefix { $0.isWhitespace || $0 == "\"" }

@@ -1,6 +1,7 @@
 import CMinizip
 import Foundation
 import Localization
+import Primitives
 
 /// The bytes of a table from its beginning to its end.
 protocol ByteStream: AnyObject {
@@ -54,7 +55,7 @@ final class OpenFile: Sendable {
 
     /// - Throws: ``IntakeError/unreadable(path:reason:)``.
     func read(at offset: UInt64) throws(IntakeError) -> [UInt8] {
-        var chunk = [UInt8](repeating: 0, count: chunkByteCount)
+        var chunk: [UInt8] = .zeros(chunkByteCount)
         var count = 0
         repeat {
             count = pread(descriptor, &chunk, chunk.count, off_t(offset))
@@ -71,7 +72,7 @@ final class OpenFile: Sendable {
         let copy = mkstemp(&template)
         guard copy >= 0, fcntl(copy, F_SETFD, FD_CLOEXEC) == 0 else { throw unreadable(path) }
         unlink(template)
-        var chunk = [UInt8](repeating: 0, count: chunkByteCount)
+        var chunk: [UInt8] = .zeros(chunkByteCount)
         while true {
             let count = Foundation.read(source, &chunk, chunk.count)
             if count == 0 { return copy }
@@ -159,7 +160,7 @@ final class GzipBytes: ByteStream {
     var position: UInt64 { UInt64(max(0, gzoffset(stream))) }
 
     func read() throws(IntakeError) -> [UInt8] {
-        var chunk = [UInt8](repeating: 0, count: chunkByteCount)
+        var chunk: [UInt8] = .zeros(chunkByteCount)
         let count = gzread(stream, &chunk, UInt32(chunk.count))
         var code: Int32 = 0
         _ = gzerror(stream, &code)

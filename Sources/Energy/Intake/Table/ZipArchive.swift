@@ -1,5 +1,6 @@
 import CMinizip
 import Localization
+import Primitives
 
 /// A ZIP archive by minizip, the reader that zlib's authors keep.
 final class ZipArchive {
@@ -90,7 +91,7 @@ final class ZipArchive {
 
     /// The next bytes of the open file; none at its end.
     func read() throws(IntakeError) -> [UInt8] {
-        var chunk = [UInt8](repeating: 0, count: chunkByteCount)
+        var chunk: [UInt8] = .zeros(chunkByteCount)
         let count = unzReadCurrentFile(handle, &chunk, UInt32(chunk.count))
         guard count >= 0 else { throw damaged }
         // The checksum is known to be right only when the file is closed at its end.

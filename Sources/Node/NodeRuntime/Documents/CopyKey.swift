@@ -24,7 +24,7 @@ struct CopyKey: Sendable {
     var keyName: Digest { Digest.sha256([2] + bytes) }
 
     func encrypt(_ chunk: [UInt8], part: Int, offset: Int) -> [UInt8] {
-        var encrypted: [UInt8] = Array(repeating: 0, count: chunk.count + Self.overhead)
+        var encrypted: [UInt8] = .zeros(chunk.count + Self.overhead)
         crypto_aead_xchacha20poly1305_ietf_encrypt(
             &encrypted, nil, chunk, UInt64(chunk.count), nil, 0, nil, nonce(part, offset), bytes)
         return encrypted

@@ -31,8 +31,11 @@ package struct EnvironmentProxy: Hashable, Sendable {
 
     /// As this process' environment says.
     static func own(for address: URL) -> EnvironmentProxy? {
-        EnvironmentProxy(for: address, environment: ProcessInfo.processInfo.environment)
+        EnvironmentProxy(for: address, environment: processEnvironment)
     }
+
+    /// Read once, since every access copies all variables.
+    private static let processEnvironment: [String: String] = ProcessInfo.processInfo.environment
 
     var authorization: HTTPClient.Authorization? {
         user.map { .basic(username: $0, password: password) }
