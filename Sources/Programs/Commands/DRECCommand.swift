@@ -106,7 +106,8 @@ struct DRECCommand: AsyncParsableCommand {
             CommandGroup(
                 name: "Certificate",
                 subcommands: [
-                    TransferCommand.self, RedeemCommand.self, ClaimCommand.self, WriteOffCommand.self,
+                    TransferCommand.self, RedeemCommand.self, ClaimCommand.self,
+                    WriteOffCommand.self,
                     ReservationCommand.self, LotCommand.self, RedemptionCommand.self,
                     WrittenOffCommand.self, RecallCommand.self, InspectionCommand.self,
                 ]),

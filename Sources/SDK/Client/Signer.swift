@@ -141,7 +141,8 @@ package struct Signer: Sendable {
         for submissions: [Submission], _ channel: ProtoChannel
     ) async throws -> ProtoTransactionBody {
         let genesis = try await genesis()
-        try await DoubleCountingGuard(signer: self, genesis: genesis, channel: channel).check(submissions)
+        try await DoubleCountingGuard(signer: self, genesis: genesis, channel: channel).check(
+            submissions)
         var body = ProtoTransactionBody()
         body.account = account.rawValue
         body.network = Data(genesis.hash.bytes)

@@ -8,8 +8,12 @@ import Testing
 @testable import PortalImports
 
 @Suite struct InboxUpgradeTests {
-    @Test(arguments: [(PortalSchema.inboxMigration, true), ("20: restores, papers in files", false)])
-    func `an inbox keeps its version's response to dropped samples`(lastMigration: String, reports: Bool) async throws {
+    @Test(arguments: [
+        (PortalSchema.inboxMigration, true), ("20: restores, papers in files", false),
+    ])
+    func `an inbox keeps its version's response to dropped samples`(
+        lastMigration: String, reports: Bool
+    ) async throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: "drec-\(UUID())")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
@@ -29,7 +33,9 @@ import Testing
                     """)
         }
         try PortalStore(path: path, clock: .system).close()
-        let stored = try await old.read { try String.fetchOne($0, sql: "SELECT inbox FROM connection") }
+        let stored = try await old.read {
+            try String.fetchOne($0, sql: "SELECT inbox FROM connection")
+        }
         let inbox = try JSONDecoder().decode(Inbox.self, from: Data(try #require(stored).utf8))
         #expect((inbox.reportsDroppedSamples == true) == reports)
         #expect(inbox.secretHash == "ab")

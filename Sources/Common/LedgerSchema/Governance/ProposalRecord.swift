@@ -92,7 +92,10 @@ extension ProposalRecord: NumberedItem {
         "proposals", Phrase("Proposals"), verb: "pending list",
         count: { Phrase("{count} proposal", plural: "{count} proposals", count: $0) },
         filters: [
-            Filter(.proposalStatus, "status", "Status", .choice(ProtoProposalStatus.self), isExact: false) {
+            Filter(
+                .proposalStatus, "status", "Status", .choice(ProtoProposalStatus.self),
+                isExact: false
+            ) {
                 [.choice($0.value.status)]
             }
         ])

@@ -119,7 +119,8 @@ struct InboxView {
                 """), isRequired: false)
         return .folded(
             tr("Dropped samples"),
-            .form(connection.path, tr("Save"), .hidden("do", "dropped") + shared.form.html([field])))
+            .form(connection.path, tr("Save"), .hidden("do", "dropped") + shared.form.html([field]))
+        )
     }
 
     private var settings: HTML {

@@ -11,7 +11,8 @@ extension ImportProblem {
             remedy == .replace || remedy?.isConfirmation == true
             ? "Use ?replace=yes."
             : answers.advice(
-                name: { "?\($0.rawValue)" }, setting: { "?\($0.choice.rawValue)=\($0.value ?? "…")" })
+                name: { "?\($0.rawValue)" },
+                setting: { "?\($0.choice.rawValue)=\($0.value ?? "…")" })
         guard let advice else { return description }
         return phrase(advising: Phrase(verbatim: advice)).description
     }

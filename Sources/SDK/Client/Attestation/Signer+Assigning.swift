@@ -55,7 +55,8 @@ extension Signer {
         do {
             try await assign(lists(), from: from, channel, report: settle)
         } catch is Unconfirmed {
-            let check = DoubleCountingGuard(signer: self, genesis: try await genesis(), channel: channel)
+            let check = DoubleCountingGuard(
+                signer: self, genesis: try await genesis(), channel: channel)
             for actions in lists().map({ Signer.action($0, from) })
                 .batched(upTo: Signer.checkedDevices, weight: \.devices.count)
             {

@@ -33,14 +33,16 @@ extension DoubleCountingGuard {
                 freeze.time < switched ?? .maximum, freeze.entry != ownFreeze?.entry,
                 let hole = freeze.parts.first(where: {
                     withHoles.contains($0.series)
-                        && DoubleCountingGuard.reaches($0, reads, after: ownFreeze, switched: switched)
+                        && DoubleCountingGuard.reaches(
+                            $0, reads, after: ownFreeze, switched: switched)
                 })
             else { continue }
             // The other entry would fill this one's places first, so it is refused in turn.
             let isFirst = ownFreeze.map {
                 $0.time < switched ?? .maximum && $0.parts.contains { $0.precedes(hole) }
             }
-            throw DoubleCountingGuard.refusal(filling: hole, of: other.entry, isBlocked: isFirst ?? false)
+            throw DoubleCountingGuard.refusal(
+                filling: hole, of: other.entry, isBlocked: isFirst ?? false)
         }
     }
 
