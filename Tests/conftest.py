@@ -25,8 +25,6 @@ def pytest_collection_modifyitems(config, items):
         deselect(config, items, "upgrade")
     if not os.environ.get("DREC_PROMISES"):
         deselect(config, items, "promises")
-    if os.environ.get("DREC_TIER") != "large":
-        deselect(config, items, "large")
     # The longest groups start first, so that no core is idle at the end.
     items.sort(key=lambda item: (not item.get_closest_marker("heavy"), item.path.parent.name not in SLOW_FOLDERS))
     for item in items:

@@ -42,7 +42,7 @@ struct WorldTests {
         for failure in failures { Issue.record("\(failure)") }
     }
 
-    @Test("Every action is accepted somewhere, and keeps every invariant", .enabled(if: !isQuick))
+    @Test("Every action is accepted somewhere, and keeps every invariant")
     func tours() async throws {
         let (failures, missing) = try await InProcessDriver.drive { driver in
             var run = Run(stage: Stage(driver))
@@ -53,7 +53,7 @@ struct WorldTests {
         #expect(missing == [])
     }
 
-    @Test("Energy that a final recall has cleared can be invoiced", .enabled(if: !isQuick))
+    @Test("Energy that a final recall has cleared can be invoiced")
     func clearedEnergy() async throws {
         // Its plant is still suspended when the recall becomes final.
         let story = Story.fraud(seed: 41_582, length: 40)
@@ -61,7 +61,7 @@ struct WorldTests {
         #expect(report.findings.isEmpty, "\(report.findings)")
     }
 
-    @Test("A later credit note leaves the invoice's month as it was", .enabled(if: !isQuick))
+    @Test("A later credit note leaves the invoice's month as it was")
     func closedMonth() async throws {
         let actions: [Action] = [.submit, .publishPage, .openSale, .passMonth, .giveDiscount]
         let story = Story(seed: 121, isLive: true, actions: [.submit] + actions, isTour: true)
@@ -99,7 +99,7 @@ struct WorldTests {
             ])
     }
 
-    @Test("Under rules 8 the auditor finds energy in two current reports", .enabled(if: !isQuick))
+    @Test("Under rules 8 the auditor finds energy in two current reports")
     func unrecordedClaims() async throws {
         let story = Story(seed: 7, rules: 8, actions: [.submit, .attestAndIssue], isTour: true)
         let report = try await InProcessDriver.drive { try Stage($0).play(story) }

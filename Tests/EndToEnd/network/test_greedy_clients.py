@@ -23,7 +23,7 @@ from harness.settings import IS_LARGE
 
 pytestmark = pytest.mark.heavy
 
-#: Connections of a test that nobody told how many: in the large tier more than a port takes.
+#: Connections of a test that nobody told how many: with --large more than a port takes.
 WANTED = int(os.environ.get("GREEDY", 9_000 if IS_LARGE else 600))
 LEAST = 2_000 if IS_LARGE else 500
 #: What the node may hold at its peak, in MiB: a few KiB a connection, and the answers that wait.

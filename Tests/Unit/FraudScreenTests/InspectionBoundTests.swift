@@ -75,7 +75,7 @@ struct InspectionBoundTests {
         #expect(Self.bound([(59, .missing, 0)]).atMost == 1_000_000)
     }
 
-    /// The large tier has 10,000 rounds for each fraud.
+    /// `Tests/run --large` has 10,000 rounds for each fraud.
     @Test(arguments: Fraud.allCases)
     func `the bound holds in 95 percent of the rounds`(fraud: Fraud) {
         let fleet = fraud.fleet

@@ -153,7 +153,9 @@ struct ConsumptionFileTests {
         #expect(try read(hours("wh", [0, 2, 9, 10, 11, 10, 8, 10, 10, 9, 3, 0])).sites.count == 1)
     }
 
-    @Test("a real inverter's file is refused", .enabled(if: !TestFiles.realData.isEmpty))
+    @Test(
+        "a real inverter's file is refused",
+        .enabled(if: !TestFiles.realData.isEmpty, "DREC_DATA is not set"))
     func inverter() throws {
         let path = TestFiles.realData + "/inverter-27kw-hourly.csv"
         #expect(result(try String(contentsOfFile: path, encoding: .utf8)).contains("with the sun"))

@@ -4,8 +4,7 @@ import Testing
 extension WorldTests {
     /// A trap ends the process of the tests, and its backtrace names the line.
     @Test(
-        "No far number in an option or an argument ends a command or its node",
-        .enabled(if: ProcessInfo.processInfo.environment["DREC_TIER"] != "quick"))
+        "No far number in an option or an argument ends a command or its node")
     func farOptions() async throws {
         let exitCodes = try await InProcessDriver.drive { driver in
             let stage = Stage(driver)

@@ -4,7 +4,7 @@ import Testing
 
 /// Days that a vendor changes, and days that the ledger refuses.
 extension RoutineTests {
-    @Test(.fullTier)
+    @Test
     func `the weekly recheck replaces only its own readings, if that is worth it`()
         async throws
     {
@@ -29,7 +29,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `sold energy is listed as overstated, and corrected once it is returned`()
         async throws
     {
@@ -52,7 +52,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `many changed days pause the source until the owner decides`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 23)
@@ -75,7 +75,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `refused days are recorded after a suspension, but withdrawn ones stay out`()
         async throws
     {
@@ -101,7 +101,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `an attested device's days become evidence that the source does not change`()
         async throws
     {

@@ -57,7 +57,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `payments equal a file, and can be repeated, late or reverted`() async throws {
         try await TestMember.run { member in
             let ago = member.ago
@@ -102,7 +102,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `payments wait 35 days for their device`() async throws {
         try await TestMember.run { member in
             let user = try member.user(.owner)

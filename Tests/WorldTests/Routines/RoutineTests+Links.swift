@@ -4,7 +4,7 @@ import Testing
 
 /// The links between a vendor's sites and devices.
 extension RoutineTests {
-    @Test(.fullTier)
+    @Test
     func `a device's sites are added up once all have settled`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let east = try await member.addPlant(to: cloud, days: 12, kilowatts: 10)
@@ -31,7 +31,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a site is issued once, whatever devices and sources it is linked to`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 10)
@@ -56,7 +56,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `recording starts after energy that was certified elsewhere`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let device = try await member.addDevice("Moved", "--counts-from \(member.ago(10))")
@@ -68,7 +68,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a closed device's site is free for its successor`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 8)
@@ -80,7 +80,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a client that ends its delegation stops no other device`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let own = try await member.addPlant(to: cloud, days: 8)
@@ -99,7 +99,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a source's reserved days go to the buyer`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 8)
@@ -114,7 +114,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `an erased device's site loses its name for good, and keeps recording`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = cloud.addSite("Home of Wanjiru", device: try await member.importDevice("H1"))

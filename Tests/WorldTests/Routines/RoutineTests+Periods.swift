@@ -282,7 +282,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a counter feeds one device in all inboxes, and its namesake another`() async throws {
         try await TestMember.run { member in
             let zone = "UTC"

@@ -24,7 +24,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `an offline logger's last day waits for its backlog or for 35 days`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let late = try await member.addPlant(to: cloud, days: 20)
@@ -47,7 +47,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a unit that changes unannounced records nothing`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 8)
@@ -64,7 +64,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `an empty response in an old backlog is made up for`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 100)
@@ -77,7 +77,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a correction arrives although new days could use the whole quota`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 5)
@@ -95,7 +95,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(.fullTier)
+    @Test
     func `a vendor's outage is retried ever more slowly, and reported once`() async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 8)
