@@ -760,11 +760,11 @@ def checkpoint_of(text):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
-    parser.add_argument("file")
-    parser.add_argument("--genesis", required=True)
-    parser.add_argument("--require-witness", type=int, default=0)
-    parser.add_argument("--min-checkpoint")
+    parser = argparse.ArgumentParser(description="Checks a proof file offline, without any of drec's code.")
+    parser.add_argument("file", help="a proof or a saved statement")
+    parser.add_argument("--genesis", required=True, help="the network's genesis file")
+    parser.add_argument("--require-witness", type=int, default=0, help="the least number of cosignatures")
+    parser.add_argument("--min-checkpoint", help="a checkpoint seen earlier, which the log must continue")
     asked = parser.parse_args()
     minimum = None
     try:

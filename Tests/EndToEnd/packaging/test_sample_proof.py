@@ -55,9 +55,13 @@ def test_a_browser_without_a_network_accepts_the_sample_and_refuses_a_forgery(fo
         page.set_default_timeout(1_000 * processes.PATIENCE)
         requested = set()
         page.on("request", lambda request: requested.add(request.url))
-        for proof, outcome in (PROOF, "holds"), (forged, "fails"):
+        for proof, genesis, outcome, advises in (
+            (PROOF, GENESIS, "holds", False), (forged, GENESIS, "fails", False),
+            (GENESIS, PROOF, "fails", True), (PROOF, PROOF, "fails", True),
+        ):
             page.goto(PAGE.as_uri())
             page.set_input_files("#proof", proof)
-            page.set_input_files("#genesis", GENESIS)
+            page.set_input_files("#genesis", genesis)
             assert page.get_attribute("#result[data-outcome]", "data-outcome") == outcome
+            assert page.is_visible("#advice") == advises
         assert requested == {page.url}

@@ -208,6 +208,15 @@ function failure(report) {
     + "What it does establish is listed separately.", { check: meaning(failed.step) });
 }
 
+/**
+ * Whether a mix-up or an editor may explain the failure.
+ * @type {(report: object) => boolean}
+ */
+function hasWrongFile(report) {
+  return report.steps.some(
+    (line) => line.verdict === "fails" && ["format", "genesis"].includes(line.step));
+}
+
 function showProof(report, sources) {
   const lead = report.holds ? sentence(report.statement) : [failure(report)];
   const result = byId("result");
@@ -218,6 +227,9 @@ function showProof(report, sources) {
     element("p", { class: "lead", id: "sentence" }, ...lead),
     ...(report.holds ? evidenceLines(report.statement) : []), ...shownFields(report.disclosed));
   result.replaceChildren(
+    ...(hasWrongFile(report) ? [element("p", { class: "note", id: "advice" },
+      tr("Check that each file is in its own field, and that both are from one network. Use the "
+        + "proof as you received it: saving it in an editor can change it."))] : []),
     ...(report.inPage ? [element("p", { class: "note" }, tr("The proof is embedded in a page. "
       + "Anything else that page says was not checked: "
       + "compare it with what is proved here."))] : []),
