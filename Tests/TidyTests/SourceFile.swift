@@ -2,7 +2,7 @@ import Foundation
 
 /// A Swift file as the checks read it: line by line, as written and as bare code.
 struct SourceFile {
-    /// Relative to the repository, `Sources/Core/Ledger/Refusal.swift`.
+    /// Relative to the repository, `Sources/Core/Ledger/LedgerLimits.swift`.
     let path: String
     /// As written.
     let lines: [Substring]

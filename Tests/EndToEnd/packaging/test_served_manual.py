@@ -81,7 +81,7 @@ class ServedManualTests(PortalWalk):
         pages = {url: self.get(url)[2] for url in urls}
         links = {urllib.parse.urljoin(url, link) for url, page in pages.items()
                  for link in set(re.findall(r'(?:href|src)="((?:/manual|#)[^"]*)"', page))}
-        table = (MANUAL.parent.parent / "Markup/ManualLink.swift").read_text(encoding="utf-8")
+        table = (MANUAL.parent / "Web/Markup/ManualLink.swift").read_text(encoding="utf-8")
         targets = re.findall(r'(?:"/[^"]*"|\d+):\s+"([^"]+)"', table)
         self.assertGreater(len(targets), 50)
         links |= {f"/manual/{target}" for target in targets}
@@ -95,7 +95,7 @@ class ServedManualTests(PortalWalk):
         self.assertEqual(links - places - set(pages), set())
 
     def test_the_sections_that_messages_name_exist(self) -> None:
-        named = {name for path in MANUAL.parent.parent.rglob("*.swift")
+        named = {name for path in MANUAL.parent.rglob("*.swift")
                  for name in re.findall(r"'drec help ([a-z -]+)'", path.read_text(encoding="utf-8"))}
         self.assertIn("back-up-and-restore", named)
         for name in named:

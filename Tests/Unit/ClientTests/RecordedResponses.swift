@@ -20,7 +20,7 @@ enum RecordedResponses {
     }
 
     static func released() throws -> [String: CanonicalJSON] {
-        let data = try Data(contentsOf: tests.appending(path: "Released/0.6.0/responses.json"))
+        let data = try Data(contentsOf: tests.appending(path: "../Released/0.6.0/responses.json"))
         return try CanonicalJSON(parsing: Array(data), limit: .max).decoded()
     }
 }
