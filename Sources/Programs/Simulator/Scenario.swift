@@ -74,6 +74,8 @@ package struct Scenario: Sendable {
 
     /// What comes after a fault is most likely a consequence of it.
     package var stopsAtFirstFault = true
+    /// The rule whose violation ends a run that goes on after other faults.
+    package var stopsAtRule: String?
     package var checksIdleness = false
     package var checksStandstill = false
 

@@ -151,6 +151,9 @@ package final class Simulation {
             }
             if scenario.stopsAtFirstFault, !auditor.violations.isEmpty { throw Stop.fault }
         }
+        if auditor.violations.contains(where: { $0.rule == scenario.stopsAtRule }) {
+            throw Stop.fault
+        }
         now = end
     }
 

@@ -192,11 +192,12 @@ struct ScreenTests {
         let tree = NearestPlaces(places)
         for place in places.prefix(40) {
             var seen: Set = [place.group]
-            let expected = places.map {
+            let distances = places.map {
                 (place: $0, kilometres: $0.position.kilometres(to: place.position))
             }
-            .filter { $0.kilometres < 50 }.sorted { $0.kilometres < $1.kilometres }
-            .filter { seen.insert($0.place.group).inserted }.prefix(5).map(\.place.id)
+            let near = distances.filter { $0.kilometres < 50 }
+            let expected = near.sorted { $0.kilometres < $1.kilometres }
+                .filter { seen.insert($0.place.group).inserted }.prefix(5).map(\.place.id)
             #expect(
                 tree.nearest(5, to: place.position, outside: place.group, kilometres: 50)
                     == expected)

@@ -61,6 +61,15 @@ func ask(
     }
 }
 
+/// Sends one request to a router that is already built.
+func ask(
+    _ uri: String, of responder: RouterResponder<BasicRequestContext>, headers: HTTPFields = [:]
+) async throws -> Seen {
+    try await Application(responder: responder).test(.router) { client in
+        try await seen(by: client, uri, .get, headers, nil)
+    }
+}
+
 /// Sends many requests to one router.
 func ask(_ requests: [Asked], of audience: Audience = .everyone) async throws -> [Seen] {
     let router = makeRouter(

@@ -1,4 +1,5 @@
 import HTTPTypes
+import Hummingbird
 import NodeAPI
 import Primitives
 import Testing
@@ -102,22 +103,28 @@ import Verifier
         #expect(Set(routes) == Set(CachingTests.table.keys))
     }
 
+    private static let withProof = {
+        var gateway = SampleGateway()
+        gateway.proofFile = .sample
+        return makeRouter(
+            for: .everyone, gateway: gateway, metrics: { "drec_height 2\n" }, report: { _ in }
+        ).buildResponder()
+    }()
+
     @Test(arguments: CachingTests.table.keys.sorted())
     func `an answer says how long it may be kept`(route: String) async throws {
         let (path, expected) = try #require(CachingTests.table[route])
-        var gateway = SampleGateway()
-        gateway.proofFile = .sample
-        let seen = try await ask(path, gateway: gateway)
+        let seen = try await ask(path, of: Self.withProof)
         #expect(seen.status == 200, "\(path): \(seen.text)")
         #expect(seen.headers[.cacheControl] == expected)
         guard route != "/v1/events" else { return }
         let tag = try #require(seen.headers[.eTag])
         #expect(tag.hasPrefix("\"") && tag.hasSuffix("\"") && tag.utf8.count > 20)
-        let again = try await ask(path, gateway: gateway, headers: [.ifNoneMatch: tag])
+        let again = try await ask(path, of: Self.withProof, headers: [.ifNoneMatch: tag])
         #expect(again.status == 304 && again.bytes.isEmpty)
         #expect(again.headers[.eTag] == tag && again.headers[.cacheControl] == expected)
         for known in ["W/\(tag)", "*", " * ", "\"0\", \(tag)", "\"a,b\",,\tW/\(tag) , \"0\""] {
-            let other = try await ask(path, gateway: gateway, headers: [.ifNoneMatch: known])
+            let other = try await ask(path, of: Self.withProof, headers: [.ifNoneMatch: known])
             #expect(other.status == 304, "\(known)")
         }
         for stale in [
@@ -126,7 +133,7 @@ import Verifier
             "\"a\"\(tag)", "\"a,\(tag),b\"", "w/\(tag)", "W/", "\"",
             String(tag.dropFirst().dropLast()),
         ] {
-            let other = try await ask(path, gateway: gateway, headers: [.ifNoneMatch: stale])
+            let other = try await ask(path, of: Self.withProof, headers: [.ifNoneMatch: stale])
             #expect(other.status == 200, "\(stale)")
         }
     }

@@ -42,7 +42,7 @@ import Wire
         async throws
     {
         let expected =
-            (0...2).flatMap { entry in
+            (0...2).flatMap { (entry: Int) -> [String] in
                 (0..<1_500).map { "E\(entry).\($0)" } + (entry == 0 ? ["B1"] : [])
             } + ["B2"]
         let soFar = Mutex<(ids: [String], last: String)>(([], "B0"))

@@ -19,6 +19,7 @@ import Testing
         scenario.sharesControl = defect == .unapprovedYield
         scenario.defect = defect
         scenario.stopsAtFirstFault = false
+        scenario.stopsAtRule = defect?.rule
         return scenario
     }
 
