@@ -36,11 +36,17 @@ print_invitations() {
 print_summary() {
     "$drec" network status --json >"$work/totals"
     step "What happened"
-    echo "$authorities voting nodes agreed on $(total transactions) transactions. One was killed on the way, and caught up."
-    echo "$(total devices) solar devices recorded $(total reads) meter readings, and got one D-REC for each approved kWh."
+    echo "$authorities voting nodes agreed on $(total transactions) transactions. One node was killed, and caught up."
+    echo "The ledger holds $(total devices) solar devices and $(total reads) meter readings," \
+        "and issued D-RECs for their energy."
+    if [ "$data" != "$root/Network/Sample" ]; then
+        awk '$2 == "accepted" { accepted += $1; refused += $8 }
+            END { printf "Of your readings, %d were accepted and %d refused. Two devices belong to the demo.\n",
+                accepted, refused }' "$work/reads"
+    fi
     echo "A buyer redeemed $(total redeemedKilowattHours) D-RECs. An attempt to redeem some twice was refused."
     echo "The proof of $shown and the buyer's report were verified offline."
-    echo "Somebody invented a plant. Most of its energy waits for an auditor, who can decline it."
+    echo "Somebody registered a fake solar plant. Most of its energy waits for an auditor."
     step "What to open"
     if $once; then
         print_link "the sample verifier" "$root/Network/Sample/Proof/verify.html"
