@@ -84,7 +84,9 @@ class NameTests(unittest.TestCase):
             ("offer reduce", "quantity", "units"), ("market reduce", "units", "quantity"),
             ("attestation attest", "file", "from"), ("verification attest", "from", "file"),
         ):
-            found = options(commands()[name]) | options(commands()[name], shown=False)
+            group, verb = name.split()
+            (command,) = [one for one in commands()[group]["subcommands"] if one["commandName"] == verb]
+            found = options(command) | options(command, shown=False)
             self.assertEqual((found[required]["isOptional"], found[other]["isOptional"]), (False, True), name)
 
     def test_options_are_spelt_alike(self) -> None:

@@ -36,9 +36,17 @@ def lapse_the_open_proposals(record):
             proposal.update(status="lapsed", ended=proposal["expires"])
     record["GET /v1/proposals?status=open"]["body"]["items"].clear()
     record["what 'drec pending list' says"][0]["proposals"].clear()
+    record["from the snapshot"]["proposals"].update(deviceSuspension="lapsed", open="lapsed", suspension="lapsed")
 
 
-CORRECTIONS = {"0.10.0": doubt_the_suspended_device, "0.11.0": lapse_the_open_proposals}
+def describe_the_plan(record):
+    members = record["openapi, member port: post /v1/samples/resolve"]
+    members.remove("body/plan")
+    members += [f"body/plan/{name}: integer" for name in ("start", "end", "producer", "draws")]
+
+
+CORRECTIONS = [
+    ("0.10.0", doubt_the_suspended_device), ("0.11.0", lapse_the_open_proposals), ("0.11.0", describe_the_plan)]
 
 
 def test_every_promise_is_kept_or_corrected():
@@ -48,7 +56,7 @@ def test_every_promise_is_kept_or_corrected():
     shutil.copytree(script.parent, copy, dirs_exist_ok=True)
     processes.run(["chmod", "-R", "u+w", copy], check=True)
     excused = (RELEASED / "corrected.txt").read_text().splitlines(keepends=True)
-    for version, correct in CORRECTIONS.items():
+    for version, correct in CORRECTIONS:
         path = copy / version / "surface.json"
         record = json.loads(path.read_bytes())
         correct(record)

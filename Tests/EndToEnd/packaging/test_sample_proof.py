@@ -23,8 +23,8 @@ def forged(folder):
     """The sample with another beneficiary."""
     text = PROOF.read_text()
     for entry in json.loads(text)["entries"]:
-        changed = base64.b64decode(entry["transaction"]).replace(b"Blue Lake", b"Pink Lake")
-        text = text.replace(entry["transaction"], base64.b64encode(changed).decode())
+        changed = base64.b64decode(entry["body"]).replace(b"Blue Lake", b"Pink Lake")
+        text = text.replace(entry["body"], base64.b64encode(changed).decode())
     assert text != PROOF.read_text()
     (folder / "forged.json").write_text(text)
     return folder / "forged.json"
