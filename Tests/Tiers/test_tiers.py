@@ -41,6 +41,7 @@ def files_with(markers):
 
 
 def test_ci_has_a_test_from_every_file_that_is_not_only_about_size():
-    slow = files_with("slow")
+    # Installing the package in a new Debian system has no short form.
+    slow = files_with("slow and not root")
     assert slow
     assert slow - files_with("not slow and not large") == set()

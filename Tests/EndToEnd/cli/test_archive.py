@@ -14,6 +14,8 @@ import unittest
 import pyarrow
 import pyarrow.parquet
 
+import pytest
+
 from harness import processes
 from harness.cluster import Node, bare_environment
 from harness.connected_portal import ConnectedPortal
@@ -106,6 +108,7 @@ class ArchiveTests(unittest.TestCase):
         self.verify(self.older, "--min-checkpoint", self.directory / "log/checkpoint", fails="are required")
         self.verify(None, "--require-witness", "2", fails="too few authorities")
 
+    @pytest.mark.slow
     def test_after_100_kills_the_rows_are_those_of_an_undisturbed_export(self):
         whole, chance, kills = self.export(self.folder()), random.Random(42), 0
         expected, library = rows(whole), build_library("kill_at_write")

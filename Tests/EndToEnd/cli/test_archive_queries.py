@@ -87,6 +87,7 @@ def check_origins(chain):
         {(item["country"],): item["certifiedWattHours"] for item in countries})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CHAINS)
 def test_the_views_equal_the_node(name):
     chain = archived(name)

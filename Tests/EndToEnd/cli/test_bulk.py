@@ -3,6 +3,8 @@
 import collections
 import datetime
 
+import pytest
+
 from harness.attested_network import MONTHS, AttestedNetwork
 from harness.daily_readings import reads
 from harness.proxy import Proxy
@@ -54,6 +56,7 @@ class MonthTests(Rooftops):
 
     count, route = 257, "/v1/submissions"
 
+    @pytest.mark.slow
     def test_a_month_takes_each_party_few_commands(self):
         names, _ = self.fleet("roof ", self.count)
         pairs = [(name, f"NJ {name}") for name in names]

@@ -6,6 +6,8 @@ import os
 import random
 import zipfile
 
+import pytest
+
 import verify_proofs
 from harness.claims import WHOLE_DAY, ClaimNetwork, hours
 from harness.forged_proofs import failing
@@ -97,6 +99,7 @@ class ForgedReportTests(ClaimNetwork):
         restating = self.unbound | {"claim.json": changed(self.unbound["claim.json"], "restates", [digits])}
         self.check("restates another's claim", "claim", zipped(restating, (f"restated/{digits}.json", foreign)))
 
+    @pytest.mark.slow
     def test_each_member_of_a_resealed_proof_is_checked_in_its_step(self):
         for name in ENERGY, DEVICES:
             proof = self.unbound[name]
@@ -152,6 +155,7 @@ class ForgedReportTests(ClaimNetwork):
             forged = files | {"claim.json": changed(files["claim.json"], path, value)}
             self.check(path, "proofs", recomputed(forged, self.genesis.read_bytes()), "another claim")
 
+    @pytest.mark.slow
     def test_the_verifiers_compute_the_same_files_for_random_consumption_policies_and_factors(self):
         scores = set()
         for number in range(int(os.environ.get("DREC_FORGERIES", "150")) // 5):

@@ -8,6 +8,8 @@ import os
 import signal
 import unittest
 
+import pytest
+
 from harness import processes
 from harness.claims import WHOLE_DAY, ClaimNetwork, hours, nairobi, serials
 from harness.forged_reports import changed, zipped
@@ -249,6 +251,7 @@ class ClaimHoldingsTests(ClaimNetwork):
             self.assertEqual(command.wait(processes.PATIENCE), -signal.SIGKILL)
         processes.poll("the kill is complete", lambda: not victims or self.network.log.closed)
 
+    @pytest.mark.slow
     @unittest.skipUnless(DATA, "DREC_DATA is not set")
     def test_five_months_of_an_inverter_reach_the_bound_and_are_redeemed_once_despite_kills(self):
         with open(os.path.join(DATA, "inverter-27kw-hourly.csv"), encoding="utf-8") as file:

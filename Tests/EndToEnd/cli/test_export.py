@@ -10,6 +10,8 @@ import shutil
 import subprocess
 import threading
 
+import pytest
+
 import proof_pieces
 from harness import log_tools, processes
 from harness.log_tools import Liar, flip, leaf, number_path, root, tile_path
@@ -117,6 +119,7 @@ class ExportTests(ProofNetwork):
                 proof_pieces.H(submitted) + proof_pieces.H(site.get(name + ".receipt")[1]),
                 entry)
 
+    @pytest.mark.slow
     def test_running_again_changes_nothing_that_is_final(self):
         self.settled()
         self.export()
@@ -156,6 +159,7 @@ class ExportTests(ProofNetwork):
         last = int(first.rsplit("-", 1)[1]) + count - 1
         self.drec("bench", "load", "--range", f"{first}..{last}", "--to", "A3", *self.developer)
 
+    @pytest.mark.slow
     def test_what_was_broken_off_goes_on(self):
         self.settled()
         has_asked, may_go_on = threading.Event(), threading.Event()
@@ -232,6 +236,7 @@ class ExportTests(ProofNetwork):
         shutil.rmtree(self.directory)
         self.drec("export", self.directory, "--public", busy.base, code=REFUSED)
 
+    @pytest.mark.slow
     def test_what_a_lying_node_serves_is_not_written(self):
         size = self.settled()
         width = min(256, size)

@@ -69,6 +69,7 @@ class LargeImportTests(RunningNetwork):
         self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/dry-run": 3, "/v1/reads/resolve": 3})
         self.assertEqual((public, len(rows["known"])), (4, DEVICES * DAYS))
 
+    @pytest.mark.slow
     def test_a_kill_with_batches_on_their_way_loses_and_repeats_nothing(self):
         before, file = self.issued(), self.days(10)
         answered, killed = threading.Event(), threading.Event()

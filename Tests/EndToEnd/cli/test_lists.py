@@ -7,6 +7,8 @@ import re
 import threading
 import urllib.request
 
+import pytest
+
 from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 
 #: Each verb that lists, and the list of the node that it asks.
@@ -89,6 +91,7 @@ class ListTests(RunningNetwork):
             for name in named - OWN:
                 self.assertRegex(help, rf"--{OPTIONS.get((verb, name), hyphenated(name))} <", f"{verb}: {name}")
 
+    @pytest.mark.slow
     def test_what_an_option_cannot_be_is_named(self):
         for verb in LISTS:
             help = self.drec(*verb.split(), "--help").stdout

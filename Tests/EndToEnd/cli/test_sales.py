@@ -6,6 +6,8 @@ import json
 import pathlib
 import re
 
+import pytest
+
 from harness.daily_readings import FIRST, reads
 from harness.page_text import words
 from harness.processes import poll
@@ -86,6 +88,7 @@ class SaleTests(SalesNetwork):
         self.drec("sale", "accept", self.number("sale", "agree", offer, *self.aggregator), *invoice_options(), *seller)
         self.assertEqual(self.holdings(seller), (0, 1_000))
 
+    @pytest.mark.slow
     def test_more_than_256_ranges_are_proposed_as_several_sales(self):
         seller, _, page = self.shop()
         series = self.ask(f"/v1/lots?owner={seller[3]}")["items"][0]["range"].rsplit("-", 1)[0]

@@ -6,6 +6,8 @@ import os
 import random
 import unittest
 
+import pytest
+
 from harness.running_network import REFUSED, USAGE, RunningNetwork
 
 DATA = os.environ.get("DREC_DATA", "")
@@ -64,6 +66,7 @@ class ScreenTests(RunningNetwork):
         self.drec("screen", "--devices", devices, "--readings", readings, "--irradiance", others, code=2,
                   says="No whole day of sunlight")
 
+    @pytest.mark.slow
     @unittest.skipUnless(DATA, "DREC_DATA is not set")
     def test_measured_fleets_have_three_findings(self):
         def path(name):

@@ -6,11 +6,14 @@ import shutil
 import subprocess
 import unittest
 
+import pytest
+
 from harness import processes
 from harness.settings import DREC
 
 
 class FleetBenchmarkTests(unittest.TestCase):
+    @pytest.mark.slow
     def test_every_job_is_measured_and_nothing_is_left_behind(self):
         folder = processes.folder("drec fleet ")
         self.addCleanup(shutil.rmtree, folder, ignore_errors=True)

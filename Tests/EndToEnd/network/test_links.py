@@ -225,6 +225,7 @@ class LinkTests(NetworkTestCase):
             writers.await_more()
         self.ledger.audit(self)
 
+    @pytest.mark.slow
     def test_who_is_heard_and_hears_nobody_stops_nobody(self):
         self.require_wires()
         for is_deaf in (True, False):

@@ -7,6 +7,8 @@ import re
 import subprocess
 import sys
 
+import pytest
+
 from harness.running_network import RunningNetwork
 
 CHECKS = ("not_a_server_error,status_code_conformance,content_type_conformance,"
@@ -59,5 +61,6 @@ class OpenAPIConformance(RunningNetwork):
     def test_the_public_port(self):
         self.conform(f"http://127.0.0.1:{self.network.public}")
 
+    @pytest.mark.slow
     def test_the_members_port(self):
         self.conform(f"http://127.0.0.1:{self.network.member}")

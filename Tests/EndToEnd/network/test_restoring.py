@@ -131,6 +131,7 @@ class RestoringTests(unittest.TestCase):
         poll(lambda: "".join(member.said() for member in self.members),
              lambda: len({self.height(member) for member in self.members}) == 1)
 
+    @pytest.mark.slow
     def test_two_of_four_lose_their_disks(self):
         self.found(4)
         self.register(self.members[0])

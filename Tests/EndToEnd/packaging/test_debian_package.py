@@ -92,6 +92,7 @@ def live_with(root, older, package):
     purge_with_consent(root)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("suite", ["bookworm", "trixie"])
 def test_a_first_installation_keeps_its_data_until_the_operator_gives_it_up(suite):
     require_tools("dh")

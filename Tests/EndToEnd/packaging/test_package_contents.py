@@ -61,6 +61,7 @@ class TestContents:
                        "-iex", f"set debug-file-directory {debug_folder}", "-ex", f"info line *0x{address}", program)
         assert re.search(r'Line [1-9]\d* of ".*Sources/Core/Merkle/.*\.swift"', found), found
 
+    @pytest.mark.slow
     def test_lintian_has_no_complaint_without_a_reason(self, package):
         require_tools("lintian")
         excused = [] if READY_PACKAGE else ["--suppress-tags", ",".join(TRIAL_TAGS)]
@@ -85,6 +86,7 @@ def hashes(folder):
     return {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in folder.iterdir()}
 
 
+@pytest.mark.slow
 @pytest.mark.root
 def test_another_user_on_another_day_packs_the_same_bytes(folder):
     require_root()

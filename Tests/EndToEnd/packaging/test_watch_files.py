@@ -11,6 +11,8 @@ import subprocess
 import tempfile
 import unittest
 
+import pytest
+
 from harness.settings import ROOT
 
 WATCH = os.path.join(ROOT, "Network", "Watch")
@@ -43,6 +45,7 @@ class WatchFileTests(unittest.TestCase):
                               cwd=WATCH)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
+    @pytest.mark.slow
     @unittest.skipUnless(shutil.which("promtool"), "there is no promtool")
     def test_alerts_come_when_they_should_and_only_then(self):
         self.promtool("check", "rules", "alerts.yml")

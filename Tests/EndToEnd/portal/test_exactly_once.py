@@ -49,6 +49,7 @@ class KillTests(KillSteps):
             least=4,
         )
 
+    @pytest.mark.slow
     def test_a_table_of_devices_keeps_its_profiles(self):
         def request(step):
             rows = "".join(

@@ -14,6 +14,8 @@ import unittest
 import playwright.sync_api
 from axe_playwright_python.sync_playwright import Axe
 
+import pytest
+
 from harness import processes
 from harness.processes import PATIENCE
 from harness.running_network import RunningNetwork
@@ -105,6 +107,7 @@ class ExplorerPageTests(RunningNetwork):
             os.makedirs(PICTURES, exist_ok=True)
             page.screenshot(full_page=True, path=os.path.join(PICTURES, name + ".png"))
 
+    @pytest.mark.slow
     def test_every_page_in_light_and_dark_on_phones_and_desks(self):
         for path in self.paths:
             for width, scheme in ((390, "dark"), (1280, "light")):
@@ -121,6 +124,7 @@ class ExplorerPageTests(RunningNetwork):
                 self.assertNotEqual(page.title(), "harm")
                 page.context.close()
 
+    @pytest.mark.slow
     def test_everybody_can_use_every_page(self):
         for width, scheme in ((390, "dark"), (1280, "light")):
             # axe's own script would be refused by the page's policy. In one window it is compiled only once.
@@ -212,6 +216,7 @@ class ExplorerPageTests(RunningNetwork):
             [DREC, *(word.strip("'") for word in proof[1:])], cwd=self.folder)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
 
+    @pytest.mark.slow
     def test_tables_are_files_with_and_without_a_script(self):
         for script in (True, False):
             for path, text, head in (

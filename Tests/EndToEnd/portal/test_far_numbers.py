@@ -33,6 +33,7 @@ class FarNumberTests(FarNetwork):
         paths = json.loads(Client(port).ask("GET", "/openapi.json")[2])["paths"]
         return [(path, methods[method]) for path, methods in paths.items() if method in methods]
 
+    @pytest.mark.slow
     def test_parameters_of_described_routes(self):
         ids = ("A4", "D1", "DREC101-2023-1..2", "P101", f"EAC{self.records['project']}-2023-1..2", "1", "0/000.p/1",
                *(self.records[name] for name in ("page", "reservation", "evidence", "sale")))
@@ -114,6 +115,7 @@ class FarNumberTests(FarNetwork):
             "reservations": ("buyer", lambda: {"kilowattHours": "1", "country": "KEN", "from": str(TODAY), "to": SOON}),
         }
 
+    @pytest.mark.slow
     def test_fields_of_token_routes(self):
         samples = self.samples()
         schemas = json.loads(Client(self.port).ask("GET", "/openapi.json")[2])["components"]["schemas"]
@@ -168,6 +170,7 @@ class FarNumberTests(FarNetwork):
             for name in ("year", "contribute", "interval"):
                 plan(**{name: number})
 
+    @pytest.mark.slow
     def test_routes_of_the_platform_api(self):
         device = platform_id("D2")
         reading = {"starttimestamp": day(0), "endtimestamp": day(1), "value": 1}
@@ -226,6 +229,7 @@ class FarNumberTests(FarNetwork):
         for url in (page, f"{page}/link", f"{page}/review", payments):
             self.assertLess(self.send(user, "GET", url)[0], 400)
 
+    @pytest.mark.slow
     def test_numbers_inside_documents(self):
         sale, request = self.escrowed(), self.requested()
         self.perform("developer", "sale-counter", sale=request, price="25")

@@ -11,6 +11,8 @@ import playwright.sync_api
 from influxdb.exceptions import InfluxDBClientError
 from influxdb_client.client.write_api import SYNCHRONOUS
 
+import pytest
+
 from harness.browser_user import User
 from harness.connected_portal import DAY, ConnectedPortal, fields, windows
 from harness.inboxes import Inbox, counter, payment
@@ -282,6 +284,7 @@ class InboxTests(unittest.TestCase):
 
 
 class InboxKillTests(KillSteps):
+    @pytest.mark.slow
     def test_a_run_can_be_killed_at_every_commit(self):
         portal = ConnectedPortal(self.site)
         roof, lamp = portal.device("Plant"), lantern(portal, "Lamp")

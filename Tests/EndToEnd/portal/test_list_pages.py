@@ -18,6 +18,8 @@ import urllib.request
 import playwright.sync_api
 from axe_playwright_python.sync_playwright import Axe
 
+import pytest
+
 from harness import page_text, processes
 from harness.processes import PATIENCE
 from harness.running_network import RunningNetwork
@@ -235,6 +237,7 @@ class ListPageTests(ListTests):
         page.goto(self.home + address)
         return page
 
+    @pytest.mark.slow
     def test_everybody_can_use_them(self):
         axe = Axe()
         for width, scheme in SHAPES:

@@ -111,6 +111,7 @@ class LongRequests(PortalWalk):
         page.wait_for_selector("a[href='/devices/D1']")
 
 
+@pytest.mark.slow
 @pytest.mark.heavy
 def test_the_benchmark_walks_every_route():
     script = os.path.join(ROOT, "Network", "Benchmarks", "bench_fleet_pages.py")

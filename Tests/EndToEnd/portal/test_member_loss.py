@@ -121,6 +121,7 @@ def test_invoices_earnings_and_claims_outlast_the_only_member_that_could_read_th
     poll("all copies are erased", lambda: not any(count(node, of_claim) for node in (other, *rest)))
 
 
+@pytest.mark.slow
 def test_a_restore_revives_no_access_and_brings_newer_documents_back(site):
     node, signer = site.node, site.ledger.developer
     bo = join(site, node, "bob", signer)

@@ -9,6 +9,8 @@ import re
 import unittest
 import urllib.parse
 
+import pytest
+
 from harness import processes
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD, Client, PortalNetwork
@@ -287,6 +289,7 @@ class PortalWalkTests(PortalWalk):
         page.click("text=See and print the statement")
         self.assertIn("250\u00a0kWh of solar energy", page.inner_text(".statement"))
 
+    @pytest.mark.slow
     def test_every_page_fits_and_is_for_everybody(self):
         """For a phone and a desk, light and dark; the initiative sees most of them."""
         self.has_script = True
@@ -354,6 +357,7 @@ class PortalWalkTests(PortalWalk):
         form.locator("button").click()
         page.click(f"text={button}")
 
+    @pytest.mark.slow
     def test_a_developer_begins(self):
         for mark, page in self.small_and_large():
             with self.subTest(mark=mark):
@@ -437,6 +441,7 @@ class PortalWalkTests(PortalWalk):
             page.click("button:text('Cancel')")
             page.wait_for_selector("text=The change is cancelled")
 
+    @pytest.mark.slow
     def test_a_month_at_a_desk(self):
         self.walk(0, viewport={"width": 1280, "height": 900})
 

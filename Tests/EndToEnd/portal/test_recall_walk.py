@@ -2,6 +2,8 @@
 
 import unittest
 
+import pytest
+
 from harness.daily_readings import reads
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD
@@ -64,6 +66,7 @@ class RecallWalkTests(PortalWalk):
             [recall] = self.json("recall", "list", "--producer", producer)["items"]
             self.assertEqual((recall["owedKilowattHours"], recall["replacedKilowattHours"]), (0, 60))
 
+    @pytest.mark.slow
     def test_a_mixed_decision_says_what_it_issues_and_declines(self):
         self.drec("parameters", "set", "--production", "--approvals-from", "1", "--account-allowance-wh", "1",
                   *TRIAL_PACE, *self.initiative)

@@ -148,6 +148,7 @@ class Program:
         return self.call(route)
 
 
+@pytest.mark.slow
 def test_a_token_redeems_once_restates_and_rebuilds_a_lost_claim(site):
     program = Program(site, site.signer, "acme")
     wanted = {"beneficiary": "Acme", "policy": "hourly", "consumption": consumption(), **PERIOD}

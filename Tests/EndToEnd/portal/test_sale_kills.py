@@ -34,6 +34,7 @@ class SaleKillTests(KillSteps):
     def count(self, path):
         return len(list(self.site.node.pages(path)))
 
+    @pytest.mark.slow
     def test_a_forward_purchase_makes_one_reservation_and_one_request(self):
         buyer, form = self.user("bea", self.buying), {}
 
@@ -50,6 +51,7 @@ class SaleKillTests(KillSteps):
         prepare()
         self.at_every_step(lambda _: buyer.ask("POST", "/my/basket", form), check, 10)
 
+    @pytest.mark.slow
     def test_an_escrow_gets_one_invoice_and_the_overview_asks_for_a_missing_one(self):
         seller, form, missing = self.site.person, {"address": "Kisumu", "bank": "KCB"}, []
 

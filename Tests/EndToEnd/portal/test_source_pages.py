@@ -7,6 +7,8 @@ import unittest
 
 import playwright.sync_api
 
+import pytest
+
 from harness.browser_user import invited
 from harness.connected_portal import ConnectedPortal, Source, fields
 from harness.page_text import words
@@ -182,6 +184,7 @@ class SourcePageTests(unittest.TestCase):
         self.assertComplete(site)
         self.assertIn("Asking the vendor", slow.text("/link"))
 
+    @pytest.mark.slow
     def test_a_fleet_is_listed_in_pages_registered_from_its_table_and_linked_at_once(self):
         portal, cloud = self.portal, self.portal.clouds["huawei"]
         energy = {portal.ago(day): 10_000 + day for day in (1, 6, 7)}

@@ -6,6 +6,8 @@ import json
 import re
 import unittest
 
+import pytest
+
 from harness.page_text import words
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD, Client, PortalNetwork
@@ -151,6 +153,7 @@ class UploadTests(UploadCase):
             self.finished(dee, json.loads(answer[2])["job"].replace("/v1", "/my"))
             self.assertEqual(self.active(one), total)
 
+    @pytest.mark.slow
     def test_clients_files_count_once_after_a_kill(self):
         aggregator, keys = self.register("aggregator")
         clients = [self.client_of(aggregator, "devices,metering")[0] for _ in range(4)]

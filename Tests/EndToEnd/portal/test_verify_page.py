@@ -16,6 +16,8 @@ import unittest
 import playwright.sync_api
 from axe_playwright_python.sync_playwright import Axe
 
+import pytest
+
 import proof_pieces
 import verify_proofs
 from harness import (
@@ -379,6 +381,7 @@ class VerificationPageTests(RunningNetwork):
         # Nothing is known of the levels when the file cannot be read: none of them failed.
         self.assertEqual(unchecked.count(), 4)
 
+    @pytest.mark.slow
     @unittest.skipUnless(os.path.isdir(FORGED), "DREC_PROOFS names no folder of forged files")
     def test_what_a_lying_quorum_could_sign_is_found(self):
         genesis = os.path.join(FORGED, "genesis.json")
@@ -392,6 +395,7 @@ class VerificationPageTests(RunningNetwork):
             report = self.agree(self.choose(raw), self.told(raw, genesis=genesis), name)
             self.assertEqual(report["holds"], name.startswith("holds "), name)
 
+    @pytest.mark.slow
     @unittest.skipUnless(os.path.isdir(FORGED), "DREC_PROOFS names no folder of forged files")
     def test_all_verifiers_give_one_standing_and_only_faultless_energy_is_green(self):
         seen = set()
@@ -416,6 +420,7 @@ class VerificationPageTests(RunningNetwork):
             "", ", but 3 of 7 kWh are withdrawn", ", but 2 of 8 kWh are frozen", ", but the energy is doubted",
             ", but does not show who attested the energy", ", but some of the energy may be frozen")}, seen)
 
+    @pytest.mark.slow
     def test_forgeries_are_judged_as_elsewhere(self):
         """With founding documents of their own, which are dropped together with them."""
         made = [(name, step, forged_proofs.Maker(make()))
@@ -606,6 +611,7 @@ class VerificationPageTests(RunningNetwork):
             }""")
         self.assertNotEqual(self.page.title(), "harm")
 
+    @pytest.mark.slow
     def test_everybody_can_use_it(self):
         broken = json.loads(self.valid)
         broken["reads"].pop()
