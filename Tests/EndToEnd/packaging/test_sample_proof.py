@@ -9,6 +9,7 @@ from playwright.sync_api import sync_playwright
 
 import verify_proofs
 from harness import processes
+from harness.forged_proofs import sealed
 from harness.settings import CHROMIUM, DREC, SAMPLE_PROOF
 from harness.single_node import Network
 
@@ -20,13 +21,13 @@ STALE = "The sample is stale: run Tests/run --pictures."
 
 @pytest.fixture
 def forged(folder):
-    """The sample with another beneficiary."""
+    """The sample with another beneficiary, and a checksum that fits it."""
     text = PROOF.read_text()
     for entry in json.loads(text)["entries"]:
         changed = base64.b64decode(entry["body"]).replace(b"Blue Lake", b"Pink Lake")
         text = text.replace(entry["body"], base64.b64encode(changed).decode())
     assert text != PROOF.read_text()
-    (folder / "forged.json").write_text(text)
+    (folder / "forged.json").write_bytes(sealed(json.loads(text)))
     return folder / "forged.json"
 
 
