@@ -7,6 +7,8 @@ import pathlib
 import sys
 import zoneinfo
 
+import pytest
+
 import verify_report
 from harness import processes
 from harness.claims import COLUMNS, WHOLE_DAY, ClaimNetwork, hours, nairobi, serials
@@ -170,6 +172,7 @@ class ClaimTests(ClaimNetwork):
         report = self.claim("Shop,KEN,2026-01-01,2026-02-01,90000\n", period=("--year", "2026"))
         self.assertHas(report["total"], matched=45_000, monthly=14_000)
 
+    @pytest.mark.slow
     def test_zero_consumption_has_no_score(self):
         series = self.school()
         self.refused(*self.planning(nairobi(0)), code=0, says=("no score", "nothing to redeem"))

@@ -144,6 +144,7 @@ class ClaimHoldingsTests(ClaimNetwork):
         self.assertIn("suspended", str(self.planned["warnings"]))
         self.assertEqual(serials(self.redemptions()), ["19..22"])
 
+    @pytest.mark.slow
     def test_the_node_names_the_devices_that_are_suspended_or_whose_owner_is(self):
         first, second = self.plant("first"), self.plant("second")
         self.owner = self.account("developer")

@@ -3,6 +3,8 @@
 import hashlib
 import shutil
 
+import pytest
+
 from harness.claims import ClaimNetwork, nairobi
 from harness.forged_reports import changed, recomputed, with_parts, without, zipped
 
@@ -26,6 +28,7 @@ class RecordedClaimTests(ClaimNetwork):
     def forged(self, files, reason):
         self.assertIn(reason, self.judge(recomputed(files, self.genesis.read_bytes()), "proofs", reason)["reason"])
 
+    @pytest.mark.slow
     def test_an_earlier_redemption_is_bound_to_the_first_claim_that_is_confirmed(self):
         series = self.school()
         self.redeem_by_hand(f"{series}-1..3")

@@ -4,6 +4,8 @@ import datetime
 import json
 import os
 
+import pytest
+
 from harness.running_network import REFUSED, RunningNetwork
 from harness.settings import ROOT
 
@@ -233,6 +235,7 @@ class AttestedCorrectionTests(Corrections):
             self.drec("verification", "attest", str(entry), "--from", self.path("reads.csv"), *options)
         self.drec("verification", "issue", str(entry), *self.owner)
 
+    @pytest.mark.slow
     def test_each_month_is_corrected_by_itself_and_the_other_rows_stay_attested(self):
         text = WINDOWS + days("ROOF", "2023-06-28", 6, 300_000)
         first = self.submit(text)["held"][0]["entry"]

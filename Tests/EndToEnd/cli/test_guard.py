@@ -2,6 +2,8 @@
 
 import datetime
 
+import pytest
+
 from harness.attested_network import AttestedNetwork
 from harness.proxy import Proxy
 from harness.running_network import REFUSED, USAGE
@@ -139,6 +141,7 @@ class OldRulesTests(AttestedNetwork):
 class SwitchTests(AttestedNetwork):
     rules = 6
 
+    @pytest.mark.slow
     def test_forgotten_meters_spellings_and_holes_stay_protected(self):
         project, sold = self.project("NJ-4711", "--meter", "SN-1")
         file = self.readings("NJ-4711", june=12_000_000)

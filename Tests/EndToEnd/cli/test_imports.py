@@ -12,6 +12,8 @@ import subprocess
 import threading
 import time
 
+import pytest
+
 from harness import processes
 from harness.processes import PATIENCE, free_port
 from harness.proxy import Proxy
@@ -174,6 +176,7 @@ class ReadsAgainTests(RunningNetwork):
             "d.csv", self.PLATFORM + f"delta,UTC,Delta,Wh,2,,{stamp[2]}\n", code=REFUSED)
         self.assertEqual(other["refused"][0]["recordedWattHours"], 1)
 
+    @pytest.mark.slow
     def test_only_what_a_batch_needs_is_asked(self):
         self.device(self.developer, "many")
         hours = list(range(1500))

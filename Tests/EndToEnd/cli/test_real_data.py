@@ -7,6 +7,8 @@ import collections
 import os
 import unittest
 
+import pytest
+
 from harness.running_network import REFUSED, RunningNetwork
 from harness.settings import ROOT
 
@@ -73,6 +75,7 @@ class RealDataTests(RunningNetwork):
         self.assertEqual(self.json("node", "status")["logSize"], before)
         self.assertConserved()
 
+    @pytest.mark.slow
     def test_the_hourly_inverter_passes_whole(self):
         account, acting, carry = self.owner()
         self.drec("device", "register", "--external-id", "inverter", "--capacity-kw", "27.6",

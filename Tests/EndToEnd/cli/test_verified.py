@@ -7,6 +7,8 @@ Needs PyNaCl, by the independent verifier.
 import datetime
 import os
 
+import pytest
+
 import verify_proofs
 from harness.proof_network import ProofNetwork
 from harness.settings import ROOT
@@ -52,6 +54,7 @@ class VerifiedFileTests(ProofNetwork):
                 found += verify_proofs.Proof(raw, file.read()).run().findings()
         return "\n".join(found)
 
+    @pytest.mark.slow
     def test_a_schools_year(self):
         registrar, auditor = self.people["registry"][1], self.people["auditor"][1]
         june = self.submitted("2023-06-01", "2023-07-01", 12_000_000)

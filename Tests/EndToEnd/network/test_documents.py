@@ -142,6 +142,7 @@ class DocumentTests(NetworkTestCase):
         self.json(self.east, "document", "withdraw", case, *self.seller)
         self.await_holders(samples(content))
 
+    @pytest.mark.slow
     def test_strangers_wrong_roles_and_removed_keys_cannot_read_a_request(self):
         terms = ("--kilowatt-hours", "5", "--price", "24.50", "--currency", "EUR", "--billing", "Hafenstrasse 17")
         request = self.json(self.north, "sale", "request", "--seller", self.seller[3], *terms, *self.buyer)["number"]
@@ -256,6 +257,7 @@ class DocumentTests(NetworkTestCase):
         self.assertTrue(holds(self.east, samples(young)))
         self.assertEqual(self.download(self.east, case), committed)
 
+    @pytest.mark.slow
     def test_quotas_apply_to_one_account_at_one_node(self):
         self.refused(self.west, *self.page(*(noise(800, 800) for _ in range(5))), says="1 MB")
         self.refused(self.west, *self.case(pdf(1_000_001)), says="1 MB")

@@ -87,6 +87,7 @@ class CheckpointTests(LogNetwork):
                 (tile_path("entries", 0, 1), 200)]:
             self.assertEqual(source.get(path)[0], wanted, path)
 
+    @pytest.mark.slow
     def test_5_a_restart_serves_what_it_served(self):
         alone, rest = self.network.authorities[3], self.network.authorities[:3]
         size = self.network.await_same_head()["logSize"]
@@ -104,6 +105,7 @@ class CheckpointTests(LogNetwork):
         size = self.grow(1, alone)
         self.assertGreaterEqual(len(self.checkpoint(alone, size).cosigned), self.quorum)
 
+    @pytest.mark.slow
     def test_6_without_a_quorum_no_checkpoint_moves(self):
         left, gone = self.network.authorities[:2], self.network.authorities[2:]
         head = self.network.await_same_head()

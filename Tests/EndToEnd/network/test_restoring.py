@@ -167,6 +167,7 @@ class RestoringTests(unittest.TestCase):
         self.register(back)
         self.assert_equal_chains()
 
+    @pytest.mark.slow
     def test_three_of_four_lose_their_disks(self):
         self.found(4)
         self.register(self.members[0])
@@ -190,6 +191,7 @@ class RestoringTests(unittest.TestCase):
         self.register(self.members[0])
         self.assert_equal_chains()
 
+    @pytest.mark.slow
     def test_the_only_authority_from_its_backup(self):
         self.found(1)
         member, = self.members

@@ -160,6 +160,7 @@ def test_three_members_replace_a_stolen_initiative():
     assert "all tables are equal" in drec("node", "inspect", "--config", observer.configuration, "--replay").stdout
 
 
+@pytest.mark.slow
 def test_killing_the_portal_costs_its_authority_no_vote():
     members = Consortium()
     network = members.network

@@ -201,6 +201,7 @@ def test_every_route_is_right_or_names_the_missing_history():
     assert not wrong, json.dumps(wrong, indent=1)
 
 
+@pytest.mark.slow
 def test_a_proof_of_attested_energy_holds_or_is_not_served():
     site = PortalCluster(1)
     owner = site.ledger.developer

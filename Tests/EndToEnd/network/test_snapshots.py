@@ -45,6 +45,7 @@ class Snapshots(RunningNetwork):
     def left(self, name):
         return [entry for entry in os.listdir(self.folder) if entry.startswith(name)]
 
+    @pytest.mark.slow
     def test_a_restored_node_goes_on_where_the_other_was(self):
         made = self.json("node", "snapshot", "create", "--config", self.config, self.snapshot)
         before = self.status(self.network.public)

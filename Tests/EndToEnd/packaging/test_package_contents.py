@@ -50,6 +50,7 @@ class TestContents:
         listed, = bill["metadata"]["component"]["hashes"]
         assert listed["content"] == hashlib.sha256((tree / "usr/bin/drec").read_bytes()).hexdigest()
 
+    @pytest.mark.slow
     def test_the_program_names_a_function_and_the_second_package_finds_its_line(self, package, tree):
         require_tools("gdb")
         program = tree / "usr/bin/drec"

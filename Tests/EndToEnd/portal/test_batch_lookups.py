@@ -4,6 +4,8 @@ import datetime
 import http.client
 import json
 
+import pytest
+
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
 from harness.processes import PATIENCE
@@ -60,6 +62,7 @@ class BatchLookupTests(PortalNetwork):
                 requests.append(len(public.asked) + len(member.asked) - before)
         return results, requests
 
+    @pytest.mark.slow
     def test_the_requests_of_an_import_do_not_grow_with_its_devices(self):
         results, requests = self.imports(2)
         self.assertEqual([results[index] for index in (0, 1, 3, 4)], [(1, 0, 0), (1, 1, 0), (1, 0, 0), (1, 1, 0)])

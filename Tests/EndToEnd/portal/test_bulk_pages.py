@@ -4,6 +4,8 @@ import fcntl
 import html
 import re
 
+import pytest
+
 from harness.daily_readings import reads
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
@@ -19,6 +21,7 @@ def fields(page, action):
 
 
 class BulkPageTests(PortalNetwork):
+    @pytest.mark.slow
     def test_one_file_attests_all_entries_that_agree(self):
         account, school = self.register("developer")
         _, people = self.attested_project(school)

@@ -23,6 +23,7 @@ DEVICES = "externalId,address,latitude,longitude,countryCode,capacity,commission
 
 @unittest.skipUnless(shutil.which("cc"), "the kills need a C compiler")
 class KillTests(KillSteps):
+    @pytest.mark.slow
     def test_a_transfer_by_token(self):
         def check(step, answer):
             self.assertEqual((answer[0], self.site.bought()), (200, 3 * step), answer)
@@ -35,6 +36,7 @@ class KillTests(KillSteps):
             least=4,
         )
 
+    @pytest.mark.slow
     def test_a_redemption_by_form(self):
         def check(step, answer):
             self.assertEqual((answer[1][:13], self.site.redeemed()), ("/my/receipts/", [2] * step), answer)
@@ -72,6 +74,7 @@ class KillTests(KillSteps):
 
         self.at_every_step(request, check, least=12)
 
+    @pytest.mark.slow
     def test_a_monthly_order(self):
         site = self.site
         site.person.ask("POST", "/my/orders", {**REDEMPTION, "share": "100", "most": "5"})
@@ -137,6 +140,7 @@ class RestoreTests(unittest.TestCase):
 
 
 class ManyLotsTests(unittest.TestCase):
+    @pytest.mark.slow
     def test_a_share_of_one_origin_takes_several_transactions(self):
         site = PortalCluster(authorities=1)
         # Two kinds of device take turns on their project's axis, so each device is a run of its own.

@@ -5,6 +5,8 @@ import datetime
 import io
 import re
 
+import pytest
+
 from harness import processes
 from harness.page_text import words
 from harness.portal_client import Client, PortalNetwork
@@ -52,6 +54,7 @@ class FleetTests(PortalNetwork):
             "reads",
         )
 
+    @pytest.mark.slow
     def test_figures_lists_and_search_cover_all_clients_and_nobody_else(self):
         number, aggregator = self.register("aggregator")
         agent = self.member("agent", aggregator)

@@ -10,6 +10,8 @@ import unittest
 
 from standardwebhooks import Webhook
 
+import pytest
+
 from harness.mail_server import MailServer
 from harness.page_text import words
 from harness.portal_client import PASSWORD, Client, PortalNetwork
@@ -94,6 +96,7 @@ class MailTests(NotifyingNetwork):
             self.assertAlmostEqual(letter["Date"].datetime.timestamp(), time.time(), delta=3_600)
         self.mail.wait("staff@north.example", "applied for an account")
 
+    @pytest.mark.slow
     def test_transfers_are_summed_and_survive_a_kill_and_an_unavailable_server(self):
         (_, seller), (buyer, keys) = self.register("developer"), self.register("buyer")
         self.produce(seller)

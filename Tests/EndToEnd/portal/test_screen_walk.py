@@ -4,6 +4,8 @@ import datetime
 import random
 import unittest
 
+import pytest
+
 from harness import processes
 from harness.portal_browser import PortalWalk, reloaded
 from harness.portal_client import PASSWORD
@@ -39,6 +41,7 @@ class ScreenWalkTests(PortalWalk):
         page.click("button:has-text('Screen now')")
         processes.poll("the screen has run", lambda: "Screen now" in reloaded(page))
 
+    @pytest.mark.slow
     def test_findings_order_the_queue_and_are_dismissed_with_a_reason(self):
         dice = random.Random(1)
         weather = [dice.randrange(30_000, 110_000) for _ in DAYS[1:]]

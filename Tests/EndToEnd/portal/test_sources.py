@@ -5,6 +5,8 @@ import os
 import shutil
 import unittest
 
+import pytest
+
 from harness.connected_portal import ConnectedPortal
 from harness.portal_cluster import PortalCluster
 
@@ -41,6 +43,7 @@ class SourceTests(unittest.TestCase):
         for site in sites:
             self.assertEqual(self.portal.recorded(site.device), self.portal.settled(site))
 
+    @pytest.mark.slow
     def test_days_arrive_by_themselves_across_clock_changes_expired_logins_and_new_year(self):
         portal = self.portal
         portal.move_to(datetime.date(portal.now.year + 1, 12, 29))
@@ -58,6 +61,7 @@ class SourceTests(unittest.TestCase):
         self.assertEqual([len(portal.recorded(site.device)) for site in plants.values()], [124] * 3)
         self.assertEqual([portal.clouds[vendor].count("login") for vendor in ("huawei", "deye")], [3, 1])
 
+    @pytest.mark.slow
     def test_the_last_day_of_a_month_raises_no_alarm_at_deye(self):
         portal, cloud = self.portal, self.portal.clouds["deye"]
         portal.move_to(portal.ago(-40).replace(day=1) - datetime.timedelta(2))

@@ -107,6 +107,7 @@ def test_an_unusable_backup_directory_and_a_missing_portal_are_reported(site):
     assert "run drec node restore" in status
 
 
+@pytest.mark.slow
 def test_a_damaged_portal_is_named_and_the_backup_still_saves_the_chain(site):
     site.node.stop()
     [(page,)] = site.change_file("SELECT rootpage FROM sqlite_master WHERE name = 'person'")
@@ -127,6 +128,7 @@ def test_a_damaged_portal_is_named_and_the_backup_still_saves_the_chain(site):
     site.drec("node", "inspect", "--config", f"{site.folder}/new/node.json")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["AMOUNT 1000", "Kisumu office"])
 def test_a_changed_byte_in_a_file_or_a_field_is_found_by_readers_and_backups(site, text):
     paper = pathlib.Path(site.folder, "a.pdf")

@@ -181,6 +181,7 @@ class MappingWalkTests(PortalWalk, UploadCase):
         page.set_input_files("[name=file]", self.write("june.csv", vendor_file("KSM-14", days)))
         page.click("main button.primary")
 
+    @pytest.mark.slow
     def test_a_mapping_is_chosen_checked_and_remembered(self):
         for mark, page in self.small_and_large():
             account, owner = self.register("developer")
