@@ -319,6 +319,13 @@ class Network:
         return [link for (near, far), link in self.links.items()
                 if (near in names) != (far in names)]
 
+    def await_connections(self, nodes):
+        """Waits until each of these nodes is connected with all authorities among them."""
+        names = {node.name.replace("node", "authority") for node in nodes if not node.is_observer}
+        for node in nodes:
+            poll(node.account, lambda node=node: names <= {
+                one["name"] for one in node.await_operation()["authorities"] if one["connected"]})
+
     def await_same_head(self, nodes=None):
         """Waits until all are ready and have the same last block; gives what they say."""
         nodes = nodes or self.nodes

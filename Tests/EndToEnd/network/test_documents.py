@@ -61,7 +61,10 @@ class DocumentTests(NetworkTestCase):
         return ["--key", f"{self.network.directory}/{name}.key", "--account", account]
 
     def settle(self):
-        self.network.await_same_head([node for node in self.network.nodes if node.runs])
+        """A restarted node is ready once it has a quorum, but a document may be with any other member."""
+        running = [node for node in self.network.nodes if node.runs]
+        self.network.await_same_head(running)
+        self.network.await_connections(running)
 
     def json(self, node, *arguments):
         self.settle()
