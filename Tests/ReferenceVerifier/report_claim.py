@@ -81,7 +81,11 @@ def check_policy(policy: dict) -> None:
 
 
 def check_site(site: dict, claim: dict) -> None:
-    check_members(site, "name country start end runs", "average residual")
+    check_members(site, "name country start end runs", "average residual monthShifts")
+    shifts = items(site.get("monthShifts", [0]))
+    need(1 <= len(shifts) <= 19, "too few or too many shifts of months")
+    for shift in shifts:
+        check_number(shift, -2 * HOUR, 2 * HOUR)
     check_name(site["name"])
     check_text(site["country"], COUNTRY)
     check_factors(site)

@@ -107,8 +107,9 @@ class Market:
         for day in range(claim["start"], claim["end"], DAY):
             self.first_days.setdefault(timestamp(day)[:7], day)
         self.hours = Slots(range(self.start, self.end, HOUR), self.end, HOUR, sites)
-        self.months = Slots([min(day - self.offset, self.end) for day in self.first_days.values()], self.end,
-                            35 * DAY, sites)
+        shifts = dict(enumerate(min(sites, key=lambda site: site["start"]).get("monthShifts", []), 1))
+        starts = [day - self.offset + shifts.get(index, 0) for index, day in enumerate(self.first_days.values())]
+        self.months = Slots([min(start, self.end) for start in starts], self.end, 35 * DAY, sites)
         self.demands: Counter[str] = Counter()
         for site in sites:
             self.demands[site["country"]] += sum(energy - other for _, _, energy, other in rows_of(site))

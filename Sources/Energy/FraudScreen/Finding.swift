@@ -50,6 +50,7 @@ package struct QuarterResult: Equatable, Sendable {
     package internal(set) var question: ScreenQuestion?
     /// The other owners’ devices that it was compared with.
     package internal(set) var neighbours: [Int] = []
+    package internal(set) var hasIrradiance: Bool = false
     var followsWeather: Bool = false
 
     package var verdict: Verdict {

@@ -78,6 +78,17 @@ package struct Screening {
             irradiance: NearestPlaces(points))
     }
 
+    /// NASA POWER has cells of one degree, and its regional files have their centres.
+    private func irradiancePoint(for position: Position, among points: NearestPlaces) -> Int? {
+        let near: [Int] = points.nearest(
+            1, to: position, outside: -1, kilometres: Self.irradianceKilometres)
+        guard near.isEmpty else { return near.first }
+        let centre: Position = .init(
+            latitude: position.latitude.rounded(.down) + 0.5,
+            longitude: position.longitude.rounded(.down) + 0.5)
+        return points.nearest(1, to: centre, outside: -1, kilometres: 0.01).first
+    }
+
     private func compare(
         _ result: inout QuarterResult, over days: Range<Int>, _ surroundings: Surroundings,
         _ copies: CopyChecks
@@ -88,9 +99,8 @@ package struct Screening {
             Self.neighbourCount, to: position, outside: device.facts.owner,
             kilometres: Self.neighbourKilometres)
         result.neighbours = neighbours
-        let point: Int? = surroundings.irradiance.nearest(
-            1, to: position, outside: -1, kilometres: Self.irradianceKilometres
-        ).first
+        let point: Int? = irradiancePoint(for: position, among: surroundings.irradiance)
+        result.hasIrradiance = point != nil
         let mates: [Int] =
             surroundings.byOwner[device.facts.owner]?.nearest(
                 FleetChecks.mateCount, to: position, outside: result.device,

@@ -54,6 +54,15 @@ class ClaimTests(ClaimNetwork):
             [market] = plan["forecast"]["markets"]
             self.assertEqual([month["demand"] for month in market["months"]], list(bills.values()), zone)
 
+    def test_hours_stay_in_their_months_through_summer_time(self):
+        self.plant("roof", country="DEU")
+        self.generate(hours("roof", "2026-04-01T09:00Z", [2000]))
+        lines = hours("Berlin,DEU", "2026-03-31T23:00+02:00", [1000, 2000, 4000])
+        for text in lines, lines.replace("+02:00", ""):
+            plan = self.plan(text, "--time-zone", "Europe/Berlin", period=("--year", "2026"))
+            self.assertEqual([month["demand"] for month in plan["forecast"]["markets"][0]["months"][2:4]], [1000, 6000])
+        self.claim(lines, "--time-zone", "Europe/Berlin", period=("--year", "2026"))
+
     def test_a_unit_that_contradicts_the_file_is_to_be_left_out(self):
         self.refused(*self.planning(nairobi(2000), "--unit", "MWh"), says="Leave out --unit.")
 

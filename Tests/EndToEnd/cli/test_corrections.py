@@ -90,7 +90,7 @@ class ReplacingTests(Corrections):
         self.submit(old)
         submit = ("reads", "submit", self.path("reads.csv"), "--kind", "aggregate", *self.owner)
         self.write("reads.csv", COUNTERS + "ROOF,2023-06-02T00:00:00Z,1250\n")
-        self.drec(*submit, "--replace", says="2023-06-02, a counter in column “counter kWh”\n")
+        self.drec(*submit, "--replace", says="2023-06-02, a counter in column “counter kWh”, counted")
         self.write("reads.csv", old)
         self.drec(*submit, code=REFUSED, says=(
             "that rises by 900 kWh", "Already recorded: 250000 Wh from 2023-06-01T00:00:00Z to 2023-06-02T00:00:00Z",

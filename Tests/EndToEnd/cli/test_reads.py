@@ -110,10 +110,10 @@ class MonthTests(RunningNetwork):
             for day, value in enumerate((7310, 7329, 7347, 2, 21, 39), 1))
         submit = [text, "--device", "swap", "--kind", "aggregate"]
         rows = self.submit(*submit, code=REFUSED)
-        self.assertEqual((self.energy(rows), len(rows["refused"])), (37_000, 3))
+        self.assertEqual((self.energy(rows), len(rows["refused"])), (74_000, 1))
         self.drec("device", "hand-over", device, "--meter", "SN-2", *self.developer)
         rows = self.submit(*submit)
-        self.assertEqual((self.energy(rows), len(rows["known"])), (37_000, 3))
+        self.assertEqual((self.energy(rows), len(rows["known"])), (0, 6))
 
     def test_rows_without_a_value_are_no_fault(self):
         self.device(self.developer, "blanks")

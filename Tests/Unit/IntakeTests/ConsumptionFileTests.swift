@@ -126,7 +126,8 @@ struct ConsumptionFileTests {
     func zones() {
         let text = "time,wh\n2026-10-25 01:00,4\n2026-10-25 02:00,2"
         #expect(result(text + "\n2026-10-25 02:00,3").contains("Specify their time zone"))
-        #expect(result(text.replacing("time", with: "time (UTC+3)")).contains("time zone"))
+        #expect(
+            result(text.replacing("time", with: "time (UTC+3)")) == "Site 2026-10-24T22 1:4 1:2")
         #expect(result(text, zone: "UTC") == "Site 2026-10-25T01 1:4 1:2")
         let counter = "time,counter wh\n2026-01-01 01:00,4\n2026-01-01 02:00,6"
         #expect(result(counter).contains("Specify their time zone"))

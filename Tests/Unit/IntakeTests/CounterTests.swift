@@ -110,6 +110,16 @@ struct CounterTests {
         #expect(try TestFiles.wattHours(text) == 300 + afternoon.total)
     }
 
+    @Test("A file that starts after a missed restart does not count the day before")
+    func carriedOver() throws {
+        let values = [351, 355, 364, 379, 399, 422, 445, 465, 480, 489, 493, 494]
+        let lines = values.enumerated().map { "2026-01-01 \($0 + 7):00,\($1)\n" }.joined()
+        let text = "Time,Yield today (Wh)\n" + lines + "2026-01-02 07:00,2\n2026-01-02 08:00,6\n"
+        let items = try TestFiles.reads(text, ReadOptions(deviceExternalID: ExternalID("d")))
+        #expect(items.compactMap(\.problem).map(\.line) == [2])
+        #expect(items.compactMap(\.value?.nanoWattHours.wattHours.rawValue).reduce(0, +) == 149)
+    }
+
     @Test("A winter's short day is a counter if its name says so")
     func shortDay() throws {
         let text = rows("Tagesertrag", from: newYear, [0, 2, 5, 8, 0, 16, 20, 21], step: 3_600)
@@ -120,7 +130,8 @@ struct CounterTests {
     func monthlyDip() throws {
         let values = (20...31).map { $0 == 25 ? 0 : $0 * 10 } + (1...9).map { $0 * 10 }
         let text = rows("Yield", from: newYear + 19, values)
-        #expect(try TestFiles.question(text) == .counterOrEnergy)
+        #expect(
+            try TestFiles.question(text).problem.answers.map(\.value) == ["aggregate", "history"])
         #expect(try TestFiles.wattHours(text) { $0.kind = .aggregate } == 400)
     }
 

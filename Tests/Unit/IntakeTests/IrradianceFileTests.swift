@@ -34,6 +34,26 @@ struct IrradianceFileTests {
             format: "2024%04d:%02d30,%d.0,0,25,1,0\n", $0.day == 0 ? 229 : 301, $0.hour, $0.watts)
     }
 
+    @Test(arguments: ["Slope: 20 deg.\n" + "time,G(i)", "time(UTC),G(h)", "year,month,H(h)_m"])
+    func `a tilted plane, a typical year and months are refused by their line`(head: String) throws
+    {
+        let text = "Latitude: -1.29\nLongitude: 120.5\n\(head)\n" + Self.pvgisRows.joined()
+        let problem = #expect(throws: RowProblem.self) {
+            try IrradianceFile(TableFile(bytes: Array(text.utf8)))
+        }
+        #expect(problem?.line == 3)
+    }
+
+    @Test func `a day's mean power is read, unless the day is in UTC far from Greenwich`() throws {
+        func read(_ clock: String) throws -> [[Int: Double]] {
+            let text = Self.power(
+                unit: "W/m^2", clock: clock, "YEAR,MO,DY,ALLSKY_SFC_SW_DWN\n2024,3,1,250\n")
+            return Array(try IrradianceFile(TableFile(bytes: Array(text.utf8))).days.values)
+        }
+        #expect(try read("LST") == [[Self.day: 6]])
+        #expect(throws: RowProblem.self) { try read("UTC") }
+    }
+
     private static let files = [
         "latitude,longitude,date,wh_per_m2\n-1.29,120.5,2024-03-01,5000\n-1.29,120.5,2024-03-02,\n",
         "\u{FEFF}Date;Latitude;Longitude;Wh_per_m2\r\n01.03.2024;-1,29;120,5;5000,0\r\n",

@@ -124,7 +124,7 @@ struct ReadFileTests {
             (",,history,Wh,1,2022-01-01,2022-01-02", "deviceExternalId: no external id"),
             (
                 "a/b,,history,Wh,1,2022-01-01,2022-01-02",
-                "deviceExternalId: “a/b” is not 1 to 64 letters, digits, _, - or blanks"
+                "deviceExternalId: “a/b” is not 1 to 64 letters, digits, points, _, - or blanks"
             ),
         ])
     func refused(row: String, expected: String) throws {

@@ -21,7 +21,8 @@ struct RowLogTests {
         var chains = [RowLog.Chain?](repeating: nil, count: 1_000)
         for day in 0..<days {
             let time = WrittenTime(Timestamp(1_600_000_000 + UInt64(day) * 86_400))
-            let row = RowLog.Row(energy: NanoWattHours(WattHours(5)), time: time, end: .min)
+            let row = RowLog.Row(
+                energy: NanoWattHours(WattHours(5)), time: time, end: .min, line: day + 2)
             for device in chains.indices { chains[device] = log.append(row, to: chains[device]) }
         }
         // The log has 67 MB.

@@ -253,12 +253,11 @@ struct UtilityExportTests {
     @Test(
         "No option turns another quantity or scale into kilowatt-hours",
         arguments: [
-            "month,Gasverbrauch (kWh)\n2026-01,5", "month,District heating (MWh)\n2026-01,5",
-            "month,Usage (therms)\n2026-01,5", "month,Usage cost\n2026-01,5",
+            "month,Usage (therms)\n2026-01,5",
             "month,Usage (kVArh)\n2026-01,5", "month,Usage (€)\n2026-01,5",
             "month,Usage,Units\n2026-01,5,ccf", "month,kWh,Service\n2026-01,5,Natural gas",
             "month,Demand (kW)\n2026-01,5", "month,Usage (thousand kWh)\n2026-01,5",
-            "month,Usage [0.1 kWh]\n2026-01,5", "month,ガス使用量(kWh)\n2026-01,5",
+            "month,Usage [0.1 kWh]\n2026-01,5",
             "date,Counter kWh,Multiplier\n2026-01-01,5,40\n2026-02-01,9,40",
         ])
     func otherQuantities(text: String) {
@@ -271,6 +270,26 @@ struct UtilityExportTests {
                 #expect(found.hasPrefix("refused"), "\(columns) \(found)")
             }
         }
+    }
+
+    @Test(arguments: ["Gasverbrauch (kWh)", "District heating (kWh)", "Usage cost", "ガス使用量(kWh)"])
+    func `only the user's choice overrules the name of a column`(name: String) throws {
+        let text = "month,\(name)\n2026-01,5"
+        #expect(result(text).hasPrefix("refused"))
+        #expect(result(text) { $0.unit = .kilowattHour }.hasPrefix("refused"))
+        let file = try read(text) {
+            $0.columns = ["2"]
+            $0.unit = .kilowattHour
+        }
+        #expect(file.sites[0].rows.map(\.wattHours) == [5_000])
+        #expect(file.notes.count { "\($0)".contains(name) } == 2)
+    }
+
+    @Test func `a day with the hour 25:00 counts the hours that passed`() throws {
+        let rows = (1...25).map { "2026-10-25,\($0):00,\(1 + $0 % 2)\n" }
+        let found = try read("Fecha,Hora,Consumo kWh\n" + rows.joined(), zone: "Europe/Madrid")
+            .sites[0].rows
+        #expect(found.count == 25 && "\(found[24].end)" == "2026-10-25T23:00:00Z")
     }
 
     @Test("A conversion is reported, and the user's unit only fills in for a missing one")

@@ -33,6 +33,27 @@ private struct Kill: TransactionJournal, Error {
 
 /// Partners' databases.
 extension RoutineTests {
+    @Test func `a database's local hours wait for their zone, and its owner is told`() async throws
+    {
+        try await TestMember.run { member in
+            func table(_ offset: String) -> String {
+                let rows = [1, 2, 4, 6, 7, 8, 8, 7, 6, 4, 2, 1].enumerated().map {
+                    "roof,\(member.ago(2)) \($0 + 6):00\(offset),\($1)\n"
+                }
+                return "device,time,yield (kWh)\n" + rows.joined()
+            }
+            try member.write(table(""), to: "meters")
+            try await member.addDatabase("meters", of: .owner)
+            try await member.runUntilIdle()
+            for _ in 1...3 { try await member.retry() }
+            #expect(try await member.balance(of: .owner) == 0)
+            #expect(try await member.notices(.sourceFailed, of: .owner).count == 1)
+            try member.write(table("+03:00"), to: "meters")
+            try await member.retry()
+            #expect(try await member.balance(of: .owner) == 56)
+        }
+    }
+
     @Test func `a database is queried at its interval, and its old rows count once`() async throws {
         try await TestMember.run { member in
             let table = TestMember.table(member.ago(2), kilowattHours: 30)

@@ -218,7 +218,7 @@ extension RoutineTests {
     }
 
     /// The smaller spike is above the nameplate, but below the ledger's ceiling.
-    @Test(arguments: [(51_500, "refusal 411"), (6_050, "does not count from it")])
+    @Test(arguments: [(51_500, "refusal 411"), (6_050, "refusal 403")])
     func `a spike over another reading does not block later counters`(value: Int, reason: String)
         async throws
     {
@@ -231,6 +231,60 @@ extension RoutineTests {
             #expect(spike.body.contains(reason), "\(spike.body)")
             #expect(try await script.statuses("Aggregate", [5: 5_200, 6: 5_250]) == [409, 201])
             #expect(try await member.roof == readings([1..<2: 50, 2..<3: 50, 5..<6: 50]))
+        }
+    }
+
+    /// The smaller jump is below the nameplate, so only the ledger's ceiling of a day refuses it.
+    @Test(arguments: [900, 300, -400, -5_090])
+    func `a lasting step in single values costs one period, which can be sent`(jump: Int)
+        async throws
+    {
+        try await TestMember.run { member in
+            let script = try await member.token(.owner)
+            var statuses: [UInt] = []
+            for day in 1...12 {
+                statuses.append(
+                    try await script.send(
+                        "Aggregate", day, 4_950 + day * 50 + (day >= 3 ? jump : 0)
+                    ).status)
+            }
+            #expect(statuses == (1...12).map { $0 == 3 ? 409 : 201 })
+            try await member.submit(days: 2..<3, kilowattHours: 50)
+            let days = (1...11).map { ($0..<$0 + 1, 50) }
+            #expect(try await member.roof == readings(.init(uniqueKeysWithValues: days)))
+        }
+    }
+
+    @Test func `a jump stays out when the next value is missing too`() async throws {
+        try await TestMember.run { member in
+            let script = try await member.token(.owner)
+            _ = try await script.statuses(
+                "Aggregate", [1: 5_000, 2: 5_350, 3: 0, 9: 5_700, 10: 5_750])
+            #expect(try await member.roof == readings([9..<10: 50]))
+        }
+    }
+
+    @Test func `the return from an accepted spike or from a dip is not energy`() async throws {
+        try await TestMember.run { member in
+            let script = try await member.token(.owner)
+            _ = try await script.statuses(
+                "Aggregate", [1: 5_000, 2: 5_100, 3: 5_020, 4: 5_030, 5: 5_110])
+            #expect(try await member.roof.values.reduce(0, +) == 110_000)
+            _ = try await script.statuses(
+                "Aggregate", [6: 5_120, 7: 5_030, 8: 5_040, 9: 5_150, 10: 5_160])
+            #expect(try await member.roof.values.reduce(0, +) == 140_000)
+        }
+    }
+
+    @Test func `a counter that moves late loses nothing`() async throws {
+        try await TestMember.run { member in
+            // It is read every five minutes, and gains 4 kWh at every third time.
+            let rows = (0...14).map {
+                "roof,UTC,Aggregate,kWh,\(900 + $0 / 3 * 4),,"
+                    + "\(Timestamp(june(1).rawValue + 32_400 + UInt64($0) * 300))"
+            }
+            try await member.submit(typed: rows)
+            #expect(try await member.roof.values.reduce(0, +) == 16_000)
         }
     }
 

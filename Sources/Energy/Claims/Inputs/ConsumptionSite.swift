@@ -33,6 +33,9 @@ package struct ConsumptionSite: Codable, Equatable, Sendable {
     /// Its own factors, in milligrams per kWh.
     package var average: Int?
     package var residual: Int?
+    /// For each month after the first, the seconds by which summer time moves its start. Nil if all
+    /// months keep the offset of the first day.
+    package var monthShifts: [Int]?
     private(set) var runs: [Run] = []
 
     /// Cuts rows to the period, by seconds, and adds up the parts of each hour.
@@ -95,6 +98,11 @@ package struct ConsumptionSite: Codable, Equatable, Sendable {
         guard name.isName, country.isCountry, [average, residual].areFactors, start < end,
             isNear(start, period.lowerBound), isNear(end, period.upperBound)
         else { return false }
+        if let monthShifts {
+            guard (1...19).contains(monthShifts.count),
+                monthShifts.allSatisfy((-2 * Seconds.hour...2 * Seconds.hour).contains)
+            else { return false }
+        }
         var next: Int = start
         for run in runs {
             let other: [Int] = run.other ?? run.wattHours

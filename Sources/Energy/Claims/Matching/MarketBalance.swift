@@ -36,8 +36,10 @@ package struct MarketBalance: Sendable {
         (self.sites, period, policy, year) = (sites, start..<end, claim.policy, last.year)
         members = Set(claim.policy.market(of: sites[0].country))
         calendarMonths = (first.ordinal...last.ordinal).map(CivilMonth.init)
-        let inner: [Int] = calendarMonths.dropFirst().map {
-            min(end, Int($0.start.rawValue) - claim.start + start)
+        let shifts: [Int] = sites.first { $0.start == start }?.monthShifts ?? []
+        let inner: [Int] = calendarMonths.dropFirst().enumerated().map { index, month in
+            let shift: Int = index < shifts.count ? shifts[index] : 0
+            return min(end, Int(month.start.rawValue) - claim.start + start + shift)
         }
         hours = TimeSlots(
             bounds: stride(from: start, to: end, by: Seconds.hour) + [end], longest: Seconds.hour)

@@ -68,23 +68,7 @@ package struct ColumnUse: Hashable, Sendable {
 extension ColumnName {
     /// - Parameter hasEnergyUnit: whether the name, the cells or a column of units say Wh or kWh.
     func meaning(hasEnergyUnit: Bool) -> ColumnMeaning {
-        if folded.contains(/wh ?(?:\/|per|pro|par) ?(?:m2|m\^2|sqm|k?wp|kwc|kw\b)/) {
-            return .relative
-        }
-        if Vocabulary.reactive.matches(self) { return .reactive }
-        if !hasEnergyUnit, let other = otherQuantity { return other }
-        if Vocabulary.relative.matches(self) { return .relative }
-        if Vocabulary.plan.matches(self) || folded.contains("last year") { return .plan }
-        if Vocabulary.otherSource.matches(self) { return .otherSource }
-        if let flow = otherFlow {
-            let isFromPanels = zip(terms, terms.dropFirst()).contains {
-                Vocabulary.solar.matches($0) && Vocabulary.towards.matches($1)
-            }
-            return isFromPanels ? .partOfGeneration : flow
-        }
-        if Vocabulary.heat.matches(self) { return .heat }
-        if isSolar || Vocabulary.generation.matches(self) { return .generation }
-        return hasUnknownWords ? .unknown : .energy
+        ColumnEvidence(name: self, hasUnit: hasEnergyUnit).meaning
     }
 
     /// What a cell says of its row, such as `Electric usage`; nil if it says nothing. Only plain
@@ -110,19 +94,5 @@ extension ColumnName {
             term.count > 1 && EnergyUnit(term) == nil && !numbered.contains(term)
                 && !Vocabulary.harmless.contains { $0.matches(term) }
         }
-    }
-
-    private var otherFlow: ColumnMeaning? {
-        if hasGridRegister { return .grid }
-        let flows: [(Vocabulary, ColumnMeaning)] = [
-            (.consumption, .consumption), (.exchange, .grid), (.battery, .battery),
-            (.grid, .grid), (.premises, .consumption),
-        ]
-        return flows.first { $0.0.matches(self) }?.1
-    }
-
-    private var otherQuantity: ColumnMeaning? {
-        if has(["w", "kw", "mw"]) || Vocabulary.power.matches(self) { return .power }
-        return has(ColumnName.otherUnits) || Vocabulary.noEnergy.matches(self) ? .noEnergy : nil
     }
 }

@@ -22,12 +22,14 @@ struct ColumnName {
             seen.append(part)
         }
         text = seen.joined(separator: " ")
-        let all = seen.flatMap(ColumnName.words)
+        let all = seen.map(\.withoutUnitExplanation).flatMap(ColumnName.words)
         words = Set(all)
         folded = text.withoutAccents
         terms = all.map { $0.withoutAccents.filter(\.isLetter) }
         numbered = Set(zip(all, terms).filter { $0.0.contains(where: \.isNumber) }.map(\.1))
     }
+
+    var isMeasurement: Bool { has(Self.otherUnits) || Vocabulary.noEnergy.matches(self) }
 
     /// The unit of energy that the name has: `Energy (kWh)`, `[Wh]`, `UsageKwh`.
     var unit: EnergyUnit? { EnergyUnit.allCases.first { words.contains($0.rawValue) } }
@@ -52,14 +54,16 @@ struct ColumnName {
 
     static let start: Set = [
         "start", "begin", "from", "von", "ab", "desde", "debut", "inicio", "od", "van", "fra",
-        "beginn", "beginning", "starting", "début",
+        "beginn", "beginning", "starting", "début", "startdatum",
     ]
     static let end: Set = [
         "end", "until", "to", "bis", "hasta", "fin", "stop", "ende", "do", "tot", "til", "ending",
+        "enddatum",
     ]
     static let date: Set = [
         "date", "time", "timestamp", "datum", "fecha", "data", "day", "period", "datetime",
-        "horodate", "zeit", "zeitstempel", "zeitpunkt",
+        "horodate", "zeit", "zeitstempel", "zeitpunkt", "날짜", "일자", "일시", "日付", "日時", "日期", "时间",
+        "дата",
     ]
     /// Dates on which a row was edited or falls due.
     static let bookkeeping: Set = ["revision", "modified", "due", "downloaded", "exported"]

@@ -20,6 +20,8 @@ package struct ColumnOutline: Codable, Equatable, Sendable {
     }
 
     package private(set) var columns: [Column]
+    /// The names of up to 30 columns, and their first rows.
+    package private(set) var firstRows: [[String]]?
 
     package init(columns: [Column]) { self.columns = columns }
 
@@ -41,6 +43,10 @@ package struct ColumnOutline: Codable, Equatable, Sendable {
             column.isFixed = column.role != nil
             return column
         }
+        let shown: Range<Int> = columns.indices.prefix(30)
+        firstRows =
+            [shown.map { "\($0 + 1). " + columns[$0].name }]
+            + rows.prefix(3).map { row in shown.map { row.text($0).limited(to: 40) } }
     }
 
     /// The columns as a file was read.

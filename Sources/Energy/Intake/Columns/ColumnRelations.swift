@@ -1,4 +1,4 @@
-/// Finds the columns of energy that only repeat another one: its copy, or its running sum.
+/// Finds the columns of energy that only repeat another one: its copy, running sum or daily sum.
 ///
 /// Every row is compared, because columns that agree for a night may differ later.
 struct ColumnRelations {
@@ -44,6 +44,23 @@ struct ColumnRelations {
             return !copies.isEmpty || !runningSums.isEmpty || !empty.isEmpty
         }
         runningSums = runningSums.filter { agreements[$0, default: 0] > 1 }.subtracting(copies)
+        for derived in places where head.columns[derived].repeats * 2 >= head.rowCount {
+            let days: [String: [TableRecord]] = Dictionary(grouping: head.rows) { $0.text(derived) }
+            for source in places where source != derived {
+                let sums: Int = days.count { text, rows in
+                    guard let stated = Self.cell(text, head.columns[derived], mark) else {
+                        return false
+                    }
+                    let sum: Int128 = rows.compactMap {
+                        Self.cell($0.text(source), head.columns[source], mark)?.energy
+                    }.reduce(0, +)
+                    return rows.count > 2 && sum > 0 && abs(sum - stated.energy) <= sum / 100
+                }
+                if sums * 2 >= days.count {
+                    runningSums.insert(Pair(derived: derived, source: source))
+                }
+            }
+        }
     }
 
     /// The running sums, and those of the given columns that copy an earlier one of them.

@@ -45,7 +45,8 @@ struct DaySlots {
             else { return nil }
             let energies: [ReadColumns.Energy] = zip(headings, windows).map {
                 ReadColumns.Energy(
-                    column: $0.place, unit: name.unit ?? head.columns[$0.place].unit, slot: $1)
+                    column: $0.place, unit: name.unit ?? head.columns[$0.place].unit, slot: $1,
+                    label: name.text)
             }
             return DaySlots(name: name, energies: energies)
         }

@@ -17,9 +17,9 @@ struct HourNumbers: Sendable {
     /// The highest number, by the text of the date.
     private var highest: [String: Int] = [:]
 
-    /// Data tools write whole numbers as `1.0`.
+    /// Data tools write whole numbers as `1.0`, and Datadis writes them as `25:00`.
     private static func number(_ text: String) -> Int? {
-        if let plain = Int(text) { return plain }
+        if let plain = Int(text.hasSuffix(":00") ? String(text.dropLast(3)) : text) { return plain }
         return (try? TypedValue.number(text)).flatMap { Int(exactly: $0) }
     }
 

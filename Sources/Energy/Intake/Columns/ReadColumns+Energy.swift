@@ -244,9 +244,11 @@ extension ReadColumns {
     mutating func take(_ chosen: [Int], _ head: TableHead) throws(IntakeError) {
         for place in chosen {
             let column = head.columns[place]
-            let meaning = column.name.meaning(hasEnergyUnit: true)
-            guard meaning != .relative, meaning != .reactive else {
-                throw .question(.notEnergy(ColumnUse(name: names[place], meaning: meaning)))
+            let evidence: ColumnEvidence = column.evidence(isConsumption: isConsumption)
+            guard evidence.mayBeChosen else {
+                let use: ColumnUse = .init(name: names[place], meaning: evidence.meaning)
+                throw isConsumption
+                    ? .noElectricity(IntakeError.uses([use])) : .question(.notEnergy(use))
             }
             guard !energies.contains(where: { $0.column == place }) else { continue }
             energies.append(Energy(column: place, unit: column.energyUnit))

@@ -13,7 +13,8 @@ extension ReadColumns {
         let taken = try findDetails(head, options)
         let names = head.columns.indices.filter { place in
             let column = head.columns[place]
-            return !taken.contains(place) && column.energyUnit == nil && !column.texts.isEmpty
+            return !taken.contains(place) && column.energyUnit == nil
+                && column.mayHaveNames(rows: head.rowCount, isConsumption: false)
                 && !conditions.contains { $0.column == place }
         }
         device = try options.column(as: .device) ?? findDevice(head, among: names)
@@ -23,12 +24,7 @@ extension ReadColumns {
     }
 
     private func findDevice(_ head: TableHead, among free: [Int]) -> Int? {
-        let named: [Int] = free.filter { place in
-            let column: TableHead.Column = head.columns[place]
-            // "Geração da usina" has energy.
-            return column.name.has(ColumnName.device)
-                && !(column.numbers > 0 && Vocabulary.generation.matches(column.name))
-        }
+        let named: [Int] = free.filter { head.columns[$0].name.has(ColumnName.device) }
         let texts: [Int] = free.filter { head.columns[$0].numbers == 0 }
         let all: [Int] =
             named + texts.filter { head.columns[$0].name.has(ColumnName.name) }

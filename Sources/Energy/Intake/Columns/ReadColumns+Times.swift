@@ -1,3 +1,5 @@
+import Localization
+
 /// Finds the columns that give each row its time or its period.
 extension ReadColumns {
     mutating func findTimes(_ head: TableHead, _ options: ReadOptions) throws(IntakeError) {
@@ -5,7 +7,7 @@ extension ReadColumns {
         let free: [Int] = columns.indices.filter {
             [nil, .start, .end, .clock].contains(options.roles[$0])
         }
-        var times: [Int] = Self.times(in: head, among: free)
+        var times: [Int] = try ofChosenTable(Self.times(in: head, among: free), head, options)
         // A column with one time in all rows is when the file was made, or the span that it covers.
         let changing: [Int] = times.filter { columns[$0].texts.count > 1 }
         let hasStamps: Bool = changing.map { columns[$0] }.contains {
@@ -47,7 +49,34 @@ extension ReadColumns {
             findSingleTime(Time(column: first, clock: clocks.first), head, free: free)
         }
         hasWindows = end != nil
-        utcTimes = Set(times.filter { columns[$0].name.words.contains("utc") })
+        let headers: [String] = [start?.column, start?.clock].compactMap(name)
+        let stated: [Zone] = headers.compactMap { Zone(in: $0, mayBeOffset: true) }
+        let titled: [Zone] = head.titles.map { ColumnName($0.fields) }.compactMap {
+            Zone(in: $0.text, mayBeOffset: $0.has(ColumnName.zone))
+        }
+        namedZone = Set(titled).count == 1 && stated.isEmpty ? titled.first : stated.first
+        utcTimes = Set(times.filter { columns[$0].name.has(["utc"]) && stated.isEmpty })
+    }
+
+    /// Of tables side by side, which repeat their headers, the one with the user's column counts.
+    private func ofChosenTable(_ times: [Int], _ head: TableHead, _ options: ReadOptions)
+        throws(IntakeError) -> [Int]
+    {
+        let starts: [Int] = times.filter {
+            !times.contains($0 - 1) && !names[$0].isEmpty
+                && head.columns[$0].name.terms.suffix(2)
+                    == head.columns[times[0]].name.terms.suffix(2)
+        }
+        guard starts.count > 1 else { return times }
+        let chosen: [Int] = try columns(named: options.columns) + options.columns(as: .generation)
+        let tables: [Int] = chosen.compactMap { place in starts.last { $0 < place } }
+        guard let own = tables.first else { return times }
+        guard head.rows.allSatisfy({ Set(tables.map($0.text)).count == 1 }) else {
+            throw .ask(
+                Phrase("These columns have different times. Choose one of them."),
+                remedy: .set(.column))
+        }
+        return times.filter { time in starts.last { $0 <= time } == own }
     }
 
     /// The columns of times, without those that give way to a better one.
@@ -77,6 +106,11 @@ extension ReadColumns {
         {
             time.clock = free.first { HourNumbers.isColumn($0, in: head) }
             time.isNumbered = time.clock != nil
+        }
+        if let clock = time.clock, head.rows.contains(where: { $0.text(clock) == "24:00" }),
+            head.rows.allSatisfy({ $0.text(clock).count <= 5 && $0.text(clock).hasSuffix(":00") })
+        {
+            time.isNumbered = true
         }
         start = time
         let used: [Int] = [time.column, time.clock].compactMap(\.self)

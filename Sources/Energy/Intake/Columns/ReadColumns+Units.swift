@@ -22,6 +22,7 @@ extension ReadColumns {
                 && head.unitColumn == nil
             {
                 energies[index].unit = unit
+                energies[index].label = title.text
             }
         }
         for energy in energies where energy.unit == nil && energy.device == nil && unit == nil {
@@ -36,15 +37,43 @@ extension ReadColumns {
         }
     }
 
-    /// - Throws: a question if the user specified a unit, and the file states another throughout;
-    ///   or if the unit has a scale.
-    func checkUnit(_ options: ReadOptions, _ head: [TableRecord]) throws(IntakeError) {
-        for energy in energies where energy.slot == nil && !isOwn {
-            let stated: [String] = [names[energy.column], head[head.count - 1].text(unit)]
-            if let scaled = stated.lazy.compactMap({ ColumnName([$0]).scaledUnit }).first {
+    /// - Returns: whether the user's unit has taken the place of a label that is not understood.
+    private mutating func replacesUnclearUnits(_ options: ReadOptions) throws(IntakeError) -> Bool {
+        var isReplaced: Bool = false
+        func settled(_ energy: Energy, _ text: String, isLabel: Bool) throws(IntakeError) -> Energy
+        {
+            let label: ColumnName = .init([text])
+            if let scaled = label.scaledUnit {
                 throw .question(.otherUnit(scaled, column: names[energy.column]))
             }
+            guard label.hasUnclearUnit(isLabel: isLabel) else { return energy }
+            guard options.unit != nil || options.convertedUnit != nil else {
+                throw .ask(
+                    Phrase(
+                        "The unit in “{text}” is not clear. Specify the unit of the values.",
+                        ["text": text.cell]), remedy: .set(.unit))
+            }
+            isReplaced = true
+            var energy: Energy = energy
+            energy.unit = options.unit
+            energy.conversion = options.convertedUnit
+            return energy
         }
+        let isLabel: Bool = unit.map { ColumnName([names[$0]]).has(ColumnName.unit) } == true
+        for (text, energy) in rowUnits {
+            rowUnits[text] = try settled(energy, text, isLabel: isLabel)
+        }
+        for (index, energy) in energies.enumerated() where energy.device == nil || isConsumption {
+            energies[index] = try settled(
+                energy, energy.label ?? names[energy.column], isLabel: false)
+        }
+        return isReplaced
+    }
+
+    /// - Throws: a question if the user specified a unit, and the file states another throughout;
+    ///   or if the unit has a scale.
+    mutating func checkUnit(_ options: ReadOptions, _ head: [TableRecord]) throws(IntakeError) {
+        if !isOwn, try replacesUnclearUnits(options) { return }
         guard let specified = options.unit?.symbol ?? options.convertedUnit?.rawValue else {
             return
         }
@@ -78,7 +107,9 @@ extension TableHead {
 
     /// The one unit that the preamble states for the rows, and not for a figure of its own.
     var unitTitle: ColumnName? {
-        var found: [ColumnName] = []
+        // A title directly above the header has become a part of the first column's name.
+        var found: [ColumnName] = columns.prefix(1).filter { $0.times > 0 && $0.name.unit != nil }
+            .map(\.name)
         for (index, title) in titles.enumerated() {
             let hasFigure: Bool = title.fields.contains { TableHead.isNumber($0.trimmed) }
             for place in title.fields.indices.prefix(30) {
@@ -91,7 +122,8 @@ extension TableHead {
                     !hasFigure && cell.statesUnit
                     && (["(", "[", " in "].contains(where: cell.folded.contains) || isAlone)
                     && !cell.has(ColumnName.event) && !cell.isTotal
-                    && !cell.folded.contains(/[0-9] ?[kmg]?w/)
+                    && (cell.scaledUnit != nil
+                        || !cell.text.withoutUnitExplanation.contains(/(?i)[0-9] ?[kmg]?w/))
                 // The numbers in "Channel,1,E1,kWh,Consumption" are no figures.
                 let isOfChannel: Bool =
                     isAlone && cell.unit != nil && !TableHead.isNumber(title.text(place - 1))

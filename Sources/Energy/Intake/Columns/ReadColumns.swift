@@ -22,6 +22,8 @@ struct ReadColumns: Sendable {
         var slot: Range<Int>?
         /// Consumption only: the column's unit, if that is not one of watt-hours.
         var conversion: ConvertedUnit?
+        /// The text that states the unit, if that is not the column's name.
+        var label: String?
 
         var hasUnit: Bool { unit != nil || conversion != nil }
     }
@@ -49,6 +51,8 @@ struct ReadColumns: Sendable {
     var zone: Int?
     /// Times that are UTC whatever the zone.
     var utcTimes: Set<Int> = []
+    /// The zone that the header or a title names.
+    var namedZone: Zone?
     /// Rows count only where these columns have these texts.
     var conditions: [Condition] = []
     /// Whether the header is one of our own: then a name in a row is a device, and a row whose

@@ -21,6 +21,11 @@ extension TableHead {
 
     /// Whether a row above a complete header is a title or a fact, and no part of the names.
     static func isPreamble(_ record: TableRecord, above header: TableRecord) -> Bool {
+        if record.fields.count(where: { isWrittenTime($0.trimmed) }) == 2,
+            ColumnName(header.fields).statesUnit
+        {
+            return true
+        }
         guard isHeader(header) else { return false }
         let filled: Int = record.fields.count { !$0.trimmed.isEmpty }
         // A few cells above a day's times would set those columns apart from the rest.

@@ -153,7 +153,9 @@ struct TableHead {
     }
 
     static func isTime(_ text: String, at place: Int = 1) -> Bool {
-        guard text.utf8.count >= 6, text.contains(where: \.isNumber) else { return false }
+        guard text.utf8.count >= 6, text.contains(where: \.isNumber),
+            !text.contains(where: \.isCurrencySymbol)
+        else { return false }
         // A counter of energy may look like 20250601: only in the first column it is a day.
         if text.utf8.count < 10, place > 0, UInt64(decimal: text) != nil { return false }
         if let time = try? WrittenTime(text, order: .dayFirst) { return time.isLikely }

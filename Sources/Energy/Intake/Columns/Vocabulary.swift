@@ -113,10 +113,10 @@ struct Vocabulary {
         words: "power pac ppv moc watt watts",
         stems: "leistung potencia potenza puissance vermogen 功率")
     static let noEnergy = Vocabulary(
-        words: "id no nr co2 co ratio hours hour efficiency samples count status code",
+        words: "id no nr co2 co ratio hours hour efficiency samples count status code pr",
         stems: """
             price cost revenue income saving earning preis kosten erlos precio prix tarif temp volt
-            current frequen capacit
+            current frequen capacit availab
             """)
 
     /// Reactive and apparent energy. Whole words, since "creative" contains a Portuguese stem.
@@ -213,6 +213,7 @@ struct Vocabulary {
             attiva ativa ac dc output out inverter inverters inversor onduleur omvormer system plant
             site station device power electric electrical electricity strom in of the per de del da
             do di du la en dia jour giorno dag tag diaria zahlerstand zaehlerstand wechselrichter
+            em na das dos le el il im am der des van het for
             """, stems: "energ electrici elektri 电量 電力量")
     static let harmless = [neutral, counter, solar, generation]
 }

@@ -46,18 +46,23 @@ extension ColumnName {
 
     /// Gas, heat, water, or Portfolio Manager's sum of all fuels. A heat pump runs on electricity.
     var isOtherCarrier: Bool {
-        (Vocabulary.otherCarrier.matches(self) || folded.contains("site energy use"))
+        // Portfolio Manager adds how the district makes it: "District Chilled Water - Electric".
+        if folded.hasPrefix("district chilled water") { return true }
+        return (Vocabulary.otherCarrier.matches(self) || folded.contains("site energy use"))
             && !Vocabulary.electricity.matches(self)
             && !has(["pump", "pumps", "heater", "pompe", "bomba", "street", "road", "station"])
     }
 
-    /// Whether no choice of the user can make it electricity.
+    /// Whether it names gas, money or anything else but electricity.
     var isNoElectricity: Bool {
-        isOtherCarrier || Vocabulary.reactive.matches(self)
-            || ["3", "4"].contains { hasCode(["q+", "q-", "r+", "r-"], obis: $0) }
-            || unreadUnit != nil
+        isOtherCarrier || Vocabulary.reactive.matches(self) || hasForeignUnit
             || Vocabulary.money.matches(self) && !has(["centre", "center"])
-            || isRate
+    }
+
+    /// Whether its unit or its code is not that of active energy.
+    var hasForeignUnit: Bool {
+        unreadUnit != nil || isRate
+            || ["3", "4"].contains { hasCode(["q+", "q-", "r+", "r-"], obis: $0) }
     }
 
     /// "ct/kWh" and "CO2 per kWh" are rates, but "Energy / kWh" only names its unit.

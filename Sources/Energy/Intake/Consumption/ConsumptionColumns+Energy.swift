@@ -29,12 +29,12 @@ extension ConsumptionColumns {
     mutating func findEnergies(
         _ head: TableHead, among free: [Int], chosen: [Int], _ options: ReadOptions
     ) throws(IntakeError) {
-        let all = candidates(in: head, among: free)
-        isChosen = !chosen.isEmpty
-        for place in chosen where head.columns[place].name.isNoElectricity {
-            let use = Self.candidate(place, head.columns[place]).use
-            throw .noElectricity(IntakeError.uses([use]))
+        var all = candidates(in: head, among: free, isInWatts: false)
+        // Power is the only candidate then, and the user says its unit.
+        if all.allSatisfy({ [.power, .noEnergy, .reactive].contains($0.meaning) }) {
+            all = candidates(in: head, among: free, isInWatts: true)
         }
+        isChosen = !chosen.isEmpty
         if let slots = try slots(head, chosen: chosen, options) {
             read.take(slots)
             slotName = slots.name
@@ -89,7 +89,7 @@ extension ConsumptionColumns {
         return possible[0]
     }
 
-    private func candidates(in head: TableHead, among free: [Int]) -> [Candidate] {
+    private func candidates(in head: TableHead, among free: [Int], isInWatts: Bool) -> [Candidate] {
         let hasPowerRows: Bool =
             read.unit.map {
                 head.columns[$0].texts.allSatisfy { ConvertedUnit($0)?.isPower == true }
@@ -98,14 +98,22 @@ extension ConsumptionColumns {
             let column = head.columns[place]
             let hasUnit = column.energyUnit != nil || column.name.statesUnit
             // A site's column may be blank in all of the first rows.
-            guard column.numbers > 0 || hasUnit && head.rowCount > TableHead.limit / 2,
+            guard
+                column.numbers > 0
+                    || hasUnit && column.times == 0 && head.rowCount > TableHead.limit / 2,
                 hasUnit || column.numbers * 2 >= head.rowCount - column.blanks,
                 !CalendarColumns.years.contains(column.name.folded),
                 !CalendarColumns.months.contains(column.name.folded),
                 !repeatsDayOfMonth(place, head)
             else { return nil }
             let isPower = Vocabulary.power.matches(column.name) || column.name.has(["demand"])
-            return Self.candidate(place, column, isInWatts: isPower && hasPowerRows)
+            return Candidate(
+                energy: .init(
+                    column: place, unit: column.energyUnit, conversion: column.convertedUnit),
+                name: column.name,
+                meaning: column.evidence(
+                    isConsumption: true, isInWatts: isPower && (hasPowerRows || isInWatts)
+                ).meaning)
         }
     }
 
@@ -119,42 +127,6 @@ extension ConsumptionColumns {
                 return Int(row.text(place)) == LocalDay(number: time.dayNumber).date.day
             }
         }
-    }
-
-    private static func candidate(_ place: Int, _ column: TableHead.Column, isInWatts: Bool = false)
-        -> Candidate
-    {
-        let name: ColumnName = column.name
-        let energy = ReadColumns.Energy(
-            column: place, unit: column.energyUnit, conversion: column.convertedUnit)
-        // A meter's "A+" is active energy, not amperes.
-        let isActive: Bool =
-            name.folded.hasSuffix("a+") && !Vocabulary.noEnergy.matches(name)
-            && !Vocabulary.power.matches(name)
-        var meaning: ColumnMeaning = name.meaning(
-            hasEnergyUnit: energy.hasUnit || isInWatts || isActive)
-        let isPower: Bool = energy.conversion?.isPower == true || isInWatts
-        if name.isOtherCarrier {
-            meaning = Vocabulary.heat.matches(name) ? .heat : .otherSource
-        } else if name.isNoElectricity {
-            meaning = meaning == .reactive ? .reactive : .noEnergy
-        } else if !energy.hasUnit, meaning == .unknown, column.repeats > 0,
-            column.texts.allSatisfy({ $0.count >= 7 && $0.allSatisfy(\.isNumber) })
-        {
-            // A meter's number, under a name in any language.
-            meaning = .noEnergy
-        } else if name.isOutflow, [.energy, .unknown].contains(meaning) {
-            meaning = .grid
-        } else if isPower, name.has(ColumnName.event) || Vocabulary.rating.matches(name) {
-            meaning = .power
-        } else if isPower, meaning == .plan, name.has(["average", "avg", "mean"]) {
-            meaning = name.isOutflow ? .generation : .energy
-        } else if !energy.hasUnit, !isInWatts,
-            name.has(ColumnName.supplyPoint.union(ColumnName.detail))
-        {
-            meaning = Vocabulary.plainConsumption.matches(name) ? meaning : .noEnergy
-        }
-        return Candidate(energy: energy, name: name, meaning: meaning)
     }
 
     /// The columns that can be electricity, without those that a better one makes needless.
@@ -187,6 +159,7 @@ extension ConsumptionColumns {
         if energies.contains(where: { ($0.isNamed || $0.isNeutral) && !$0.name.isCounter }) {
             energies.removeAll(where: \.name.isCounter)
         }
+        if !energies.allSatisfy(\.name.isPerDay) { energies.removeAll(where: \.name.isPerDay) }
         let possible = energies.filter { $0.isNamed || $0.isNeutral }
         let relations = try ColumnRelations(
             possible.map(\.energy.column), head, device: read.device)

@@ -34,6 +34,7 @@ extension ConsumptionColumns {
                 throw .question(.otherUnit(unit, column: read.names[energy.column]))
             }
             read.energies[index].unit = stating.unit
+            read.energies[index].label = stating.text
             read.energies[index].conversion = stating.convertedUnit
         }
         // The column of units then belongs to another quantity, such as the peak demand.

@@ -1,4 +1,5 @@
 import Localization
+import Primitives
 
 /// The columns of a consumption file: those that readings have too, and the facts about sites.
 struct ConsumptionColumns {
@@ -100,9 +101,6 @@ struct ConsumptionColumns {
         }
         try read.findTimes(head, options)
         try read.assignTimes(options)
-        read.utcTimes = read.utcTimes.filter {
-            !head.columns[$0].name.folded.contains(/utc ?[+−-] ?0?[1-9]/)
-        }
     }
 
     /// A first row with an invalid time looks like the last row of the header.
@@ -123,14 +121,16 @@ struct ConsumptionColumns {
         let possible = free.filter { place in
             let (column, name) = (head.columns[place], head.columns[place].name)
             let isAdded = read.conditions.contains { $0.column == place && $0.texts.count > 1 }
-            guard !column.texts.isEmpty, !name.has(ColumnName.flow) else { return false }
+            guard column.mayHaveNames(rows: head.rowCount, isConsumption: true),
+                !name.has(ColumnName.flow)
+            else {
+                return false
+            }
             guard !isAdded || name.has(ColumnName.site) else { return false }
             guard column.isMostly(column.numbers, of: head.rowCount) else { return true }
-            // "Site" may have numbers as names, but "Site 1" and "Meter reading" have energy.
-            return column.energyUnit == nil && (numeric.count > 1 || !options.columns.isEmpty)
-                && (name.words.count == 1 && column.texts.allSatisfy { UInt64($0) != nil }
-                    && !name.has(["office", "store", "plant"])
-                    || name.has(["id", "no", "nr", "number", "code"]))
+            // The only numbers are the energy, and a column "Office" has that of one site.
+            return (numeric.count > 1 || !options.columns.isEmpty)
+                && !["office", "store", "plant"].contains(name.folded)
         }
         let ranks = [ColumnName.site, ColumnName.name, ColumnName.device, ColumnName.supplyPoint]
         let ranked = ranks.flatMap { words in possible.filter { head.columns[$0].name.has(words) } }
@@ -143,6 +143,23 @@ struct ConsumptionColumns {
                 && column.texts.count > 1 && !column.name.isConsumption
                 && column.texts.allSatisfy { $0.count(where: \.isNumber) >= 5 }
         }
+    }
+
+    /// Whether a site has meters whose times overlap, so that each must become a site.
+    func hasParallelMeters(in table: TableFile, _ options: ReadOptions) throws(IntakeError) -> Bool
+    {
+        guard meters != nil else { return false }
+        var apart: ConsumptionColumns = self
+        apart.read.meter = meters
+        let file: ReadFile = try .init(table, consumption: apart, options)
+        var ends: [Substring: Int] = [:]
+        for (id, survey) in file.series.all.sorted(by: { $0.survey.first < $1.survey.first }) {
+            let site: Substring = id.folded[..<(id.folded.lastIndex(of: "(") ?? id.folded.endIndex)]
+            let end: Int = survey.covered.map { Int($0.upperBound.rawValue) } ?? survey.last
+            guard let earlier = ends.updateValue(end, forKey: site) else { continue }
+            if earlier >= survey.first || file.kind != .energy { return true }
+        }
+        return false
     }
 
     private mutating func findLabels(_ head: TableHead, among free: [Int]) {

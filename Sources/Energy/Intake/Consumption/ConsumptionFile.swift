@@ -26,6 +26,9 @@ package struct ConsumptionFile: Sendable {
         package let residual: UInt64?
         /// Ascending, without overlap and not empty.
         package let rows: [Row]
+        /// The zone of its times without an offset, and the midnights among those with one.
+        package var zone: Zone?
+        package var midnights: Set<Int> = []
     }
 
     static let siteLimit = 10_000
@@ -49,38 +52,12 @@ package struct ConsumptionFile: Sendable {
         var table = table
         do throws(IntakeError) {
             try options.check()
-            table = try table.choosingSheet(options) {
-                $0.isNoElectricity || Vocabulary.plainPlan.matches($0) || $0.has(["plan"])
-                    || $0.meaningOfLabel == .generation
-            }
-            if table.shapes.isEmpty {
-                if let blocks = try ChannelBlocks(table.head(), of: table) {
-                    table.shapes.append(blocks)
-                }
-                if let days = DaySections(try table.head()) { table.shapes.append(days) }
-                if let spellings = TimeSpellings(try table.head(), zone: options.timeZone) {
-                    table.shapes.append(spellings)
-                }
-                let head: [TableRecord] = try table.head()
-                if let sections = ExportSections(head) { table.shapes.append(sections) }
-                if let years = YearColumns(head) {
-                    table.shapes.append(years)
-                } else if let sections = YearSections(head, sheet: table.sheet, year: options.year)
-                {
-                    table.shapes.append(sections)
-                } else if let calendar = CalendarColumns(head) {
-                    table.shapes.append(calendar)
-                }
-            }
+            table = try table.forConsumption(options)
             var columns = try ConsumptionColumns(table, options)
-            do throws(IntakeError) {
-                try read(table, columns, options, country: country)
-            } catch {
-                // The periods of a site's meters overlap, so each meter becomes a site.
-                guard let meters = columns.meters else { throw error }
-                columns.read.meter = meters
-                try read(table, columns, options, country: country)
+            if try columns.hasParallelMeters(in: table, options) {
+                columns.read.meter = columns.meters
             }
+            try read(table, columns, options, country: country)
         } catch {
             throw error.forConsumption(in: table)
         }
@@ -90,12 +67,22 @@ package struct ConsumptionFile: Sendable {
         _ table: TableFile, _ columns: ConsumptionColumns, _ options: ReadOptions,
         country: CountryCode?
     ) throws(IntakeError) {
-        sites = []
-        redundantRows = 0
         let file = try ReadFile(table, consumption: columns, options)
         let zones = try read(file, columns, country: country)
         guard !sites.isEmpty else { throw .unknownLayout(found: []) }
         notes = file.notes(on: columns, zones: Set(zones.values))
+        let absurd: [Row] = sites.flatMap(\.rows.absurd).sorted { $0.wattHours > $1.wattHours }
+        if let highest = absurd.first {
+            notes.append(
+                Phrase(
+                    """
+                    Check line {lines}: up to {energy} kWh are over 50 times the site's usual load.
+                    """,
+                    [
+                        "lines": PhraseValue.abridged(absurd.map { String($0.line) }),
+                        "energy": PhraseValue.number(highest.wattHours.thousandth),
+                    ]))
+        }
         if redundantRows > 0 {
             notes.append(
                 Phrase(
@@ -142,7 +129,9 @@ package struct ConsumptionFile: Sendable {
             func covered(_ line: Int) -> UInt128 {
                 (file.addedLines[line] ?? [line]).reduce(0) { $0 + (facts.covered[$1] ?? 0) }
             }
-            if file.table.shapes.first is NEM12Records { redundantRows += unsorted.removePadding() }
+            if file.table.shapes.contains(where: \.padsWithZeros) {
+                redundantRows += unsorted.removePadding()
+            }
             redundantRows += unsorted.removeRedundant(covered: covered)
             let rows: [Row]
             do {
@@ -176,7 +165,9 @@ package struct ConsumptionFile: Sendable {
             sites.append(
                 Site(
                     name: id.text, country: country, average: facts.factors[.average]?[id],
-                    residual: facts.factors[.residual]?[id], rows: rows))
+                    residual: facts.factors[.residual]?[id], rows: rows,
+                    zone: reads.localZones[id].flatMap { $0.isAssumed ? nil : $0 },
+                    midnights: reads.midnights[id, default: []]))
         }
         return reads.localZones
     }

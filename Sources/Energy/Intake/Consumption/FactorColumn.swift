@@ -35,7 +35,9 @@ struct FactorColumn: Sendable {
         let isImperial = !words.isDisjoint(with: Self.otherMasses)
         let energy: Int? = words.contains("mwh") ? 3 : words.contains("kwh") ? 0 : nil
         // "Building G (kWh)" is energy.
-        let isRate = name.contains(/(?i)\/|per|co[2₂]/) || !words.isDisjoint(with: Self.kindWords)
+        let isRate =
+            name.contains(/(?i)\/ ?[km]wh|co[2₂]/) || words.contains("per")
+            || !words.isDisjoint(with: Self.kindWords)
         let isNamed =
             !words.isDisjoint(with: Self.factorWords) && words.isDisjoint(with: Self.otherWords)
             || words.isSubset(of: Self.kindWords) && !words.isSubset(of: ["solar", "combined"])

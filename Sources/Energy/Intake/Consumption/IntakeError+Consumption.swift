@@ -36,7 +36,7 @@ extension IntakeError {
     }
 
     static func ask(_ sentences: Phrase..., remedy: Remedy) -> IntakeError {
-        .question(.consumption(ImportProblem(Phrase(sentences: sentences), remedy: remedy)))
+        .question(.worded(ImportProblem(Phrase(sentences: sentences), remedy: remedy)))
     }
 
     /// Generation is never suggested as an answer, only offered.

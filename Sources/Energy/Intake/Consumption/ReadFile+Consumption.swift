@@ -86,6 +86,11 @@ extension ReadFile {
                 "Consumption is read from {columns}.",
                 ["columns": PhraseValue.quoted(found.energyNames)])
         ]
+        // The user may choose such a column, since a site can be called "Gas works".
+        if let name = found.energyNames.first(where: { ColumnName([$0]).isNoElectricity }) {
+            notes.append(
+                Phrase("By its name, “{column}” is not electricity.", ["column": name.cell]))
+        }
         notes += unitNotes + table.shapes.flatMap(\.notes)
         if let sheet = table.sheet {
             notes.append(Phrase("The sheet “{sheet}” is read.", ["sheet": sheet.cell]))
@@ -108,22 +113,27 @@ extension ReadFile {
         if !zones.isEmpty {
             let names = PhraseValue.abridged(zones.map(\.name).sorted())
             notes.append(Phrase("Dates and times are read in {zones}.", ["zones": names]))
+        } else {
+            notes.append(Phrase("The file states the offset of its times."))
         }
         return notes + rowNotes
     }
 
     private var unitNotes: [Phrase] {
-        let units = Set(columns.energies.map { $0.unit ?? reader.options.unit })
-        if units.count == 1, case let unit?? = units.first, columns.unit == nil {
-            return [Phrase("The unit is {unit}.", ["unit": unit.symbol])]
-        }
-        return columns.conversions.map { unit in
-            unit.isPower
-                ? Phrase(
-                    "Values in {unit} are read as mean power, and multiplied by their period.",
-                    ["unit": unit.rawValue])
-                : Phrase("Values in {unit} are converted to kWh.", ["unit": unit.rawValue])
-        }
+        let isConverted: Bool =
+            !columns.conversions.isEmpty
+            && !(columns.energies + columns.rowUnits.values).contains { $0.unit != nil }
+        let plain: [Phrase] =
+            isConverted
+            ? [] : [Phrase("The unit is {unit}.", ["unit": units.joined(separator: ", ")])]
+        return plain
+            + columns.conversions.map { unit in
+                unit.isPower
+                    ? Phrase(
+                        "Values in {unit} are read as mean power, and multiplied by their period.",
+                        ["unit": unit.rawValue])
+                    : Phrase("Values in {unit} are converted to kWh.", ["unit": unit.rawValue])
+            }
     }
 
     private var rowNotes: [Phrase] {
@@ -144,7 +154,9 @@ extension ReadFile {
         }
         if kind != .energy {
             notes.append(Phrase("The values are a counter; its increases are the consumption."))
-        } else if !columns.hasWindows {
+        } else if columns.hasWindows {
+            notes.append(Phrase("Each row has the energy of its own period."))
+        } else {
             notes.append(
                 isStampedAtEnd
                     ? Phrase("Each row's time is the end of its period.")

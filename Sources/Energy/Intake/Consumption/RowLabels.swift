@@ -10,8 +10,12 @@ struct RowLabels {
         case power
         case other
         case unknown
+        /// A code of a standard format that is not on our list.
+        case unlisted
     }
 
+    /// Starts the label of rows whose code is not understood.
+    static let unknownCode: String = "Unknown code"
     /// A column with more different texts has names or remarks.
     private static let textLimit: Int = 300
 
@@ -61,7 +65,8 @@ struct RowLabels {
     var exclusion: (column: Int, texts: Set<String>)? {
         for place in columns.labels {
             let flows: [String: Flow] = flows(in: place)
-            guard !flows.values.contains(.unknown), flows.count < Self.textLimit,
+            guard !flows.values.contains(.unknown), !flows.values.contains(.unlisted),
+                flows.count < Self.textLimit,
                 let best = [Flow.consumption, .net, .power].first(where: flows.values.contains)
             else { continue }
             let served: Set<String> = Set(
@@ -79,7 +84,9 @@ struct RowLabels {
     func check() throws(IntakeError) {
         for place in columns.labels {
             let flows: [String: Flow] = flows(in: place)
-            guard flows.values.contains(.other) else { continue }
+            guard flows.values.contains(.other) || flows.values.contains(.unlisted) else {
+                continue
+            }
             let name: String = columns.read.names[place]
             let possible: [String] = flows.filter { $0.value != .other }.keys.sorted()
             let contents: Phrase = ReadQuestion.contents(name, flows.keys.sorted())
@@ -114,7 +121,13 @@ struct RowLabels {
     }
 
     private static func flow(of label: ColumnName) -> Flow {
-        if label.isNoElectricity || label.isOutflow || label.folded == "counter" { return .other }
+        if label.text.hasPrefix(unknownCode) { return .unlisted }
+        if label.isNoElectricity || label.isOutflow { return .other }
+        if ["counter", "extreme value", "second measurement", "other quantity"].contains(
+            label.folded)
+        {
+            return .other
+        }
         if label.has(["forecast", "budget", "target"]) { return .other }
         if label.has(["demand"]) || label.convertedUnit?.isPower == true { return .power }
         if label.has(["net"]) { return .net }

@@ -71,14 +71,15 @@ struct SiteFacts {
                 Phrase("an earlier row of “{site}” has another value", ["site": site.text.cell]))
             if !cells[0].isEmpty {
                 let country = try reader.told(columns.country, record, DeviceColumns.countryCode)
-                guard countries.updateValue(country, forKey: site) ?? country == country else {
+                let earlier: CountryCode? = countries.updateValue(country, forKey: site)
+                if let earlier, earlier != country {
                     throw reader.problem(columns.country, record, changed)
                 }
             }
             for column in kinds {
                 guard let value = try column.value(in: record, reader.decimal) else { continue }
                 let earlier = factors[column.kind, default: [:]].updateValue(value, forKey: site)
-                guard earlier ?? value == value else {
+                if let earlier, earlier != value {
                     throw reader.problem(column.place, record, changed)
                 }
             }

@@ -170,6 +170,14 @@ struct SiteRows {
 }
 
 extension [ConsumptionFile.Row] {
+    /// The rows with over 50 times the load that nine in ten others do not exceed.
+    var absurd: [Element] {
+        func load(_ row: Element) -> Double { Double(row.wattHours) / Double(row.seconds) }
+        let loads: [Double] = map(load).filter { $0 > 0 }.sorted()
+        guard loads.count >= 3 else { return [] }
+        return filter { load($0) > 50 * loads[(loads.count - 1) * 9 / 10] }
+    }
+
     /// Whether the hours rise from nothing to a peak and fall again on every day of the week.
     /// An office that is dark at night has a plateau instead, or a weekend.
     var followTheSun: Bool {

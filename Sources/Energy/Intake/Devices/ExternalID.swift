@@ -1,8 +1,8 @@
 import Foundation
 package import Localization
 
-/// The submitter's own name of a device: 1 to 64 of `[A-Za-z0-9_- ]` and the letters of scripts
-/// other than Latin, no blank at either end.
+/// The submitter's own name of a device: 1 to 64 of `[A-Za-z0-9_-. ]` and the letters of scripts
+/// other than Latin, no blank at either end, and no point at the start.
 ///
 /// Equal without regard to case, because it is unique per owner without regard to case (L1).
 package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertible {
@@ -26,7 +26,8 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
             (1...ExternalID.maximumLength).contains(
                 isPlain ? bytes.count : text.unicodeScalars.count),
             isPlain || text.unicodeScalars.allSatisfy(ExternalID.isPermitted),
-            bytes.first != UInt8(ascii: " "), bytes.last != UInt8(ascii: " ")
+            bytes.first != UInt8(ascii: " "), bytes.first != UInt8(ascii: "."),
+            bytes.last != UInt8(ascii: " ")
         else { return nil }
         self.text = text
         let isLowerCase: Bool =
@@ -107,6 +108,7 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
         switch byte {
         case UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "a")...UInt8(ascii: "z"),
             UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"),
+            UInt8(ascii: "."),
             UInt8(ascii: " "):
             true
         default: false
@@ -119,6 +121,7 @@ extension ExternalID: PhraseArgument {
 
     /// The message about a text that is not a valid id.
     package static func problem(with text: String) -> Phrase {
-        Phrase("“{text}” is not 1 to 64 letters, digits, _, - or blanks", ["text": text.cell])
+        Phrase(
+            "“{text}” is not 1 to 64 letters, digits, points, _, - or blanks", ["text": text.cell])
     }
 }

@@ -19,6 +19,7 @@ struct IrradianceLayout {
     /// Of NASA POWER, whose unit and clock depend on the options of the download.
     private var wattHoursPerUnit: Double?
     private var isUTC: Bool = false
+    private var isMeanPower: Bool = false
 
     init(dates: DateOrder?) { self.dates = dates }
 
@@ -29,6 +30,19 @@ struct IrradianceLayout {
         let cells: [String] = (source == .table ? record.fields : line.components(separatedBy: ","))
             .map(\.trimmed)
         guard let source else {
+            if cells.contains(where: ["time(UTC)", "JAN"].contains) || line.contains("H(h)_m") {
+                throw RowProblem(
+                    line: record.line,
+                    message: Phrase(
+                        "Months and typical years do not show the weather of real days."))
+            }
+            if let slope = line.firstMatch(of: /^Slope:\s*([0-9.]+|-)/)?.1, Double(slope) != 0 {
+                throw RowProblem(
+                    line: record.line,
+                    message: Phrase(
+                        "The slope is {slope} degrees. Download the file with a slope of 0.",
+                        ["slope": String(slope).cell]))
+            }
             readHead(line, cells)
             return nil
         }
@@ -54,8 +68,9 @@ struct IrradianceLayout {
         if text.hasPrefix("dates") { isUTC = text.contains("in utc") }
         if line.hasPrefix(Self.powerColumn) {
             let units: [(name: String, wattHours: Double)] = [
-                ("(mj/", 1_000 / 3.6), ("(kw-hr/", 1_000), ("(wh/", 1),
+                ("(mj/", 1_000 / 3.6), ("(kw-hr/", 1_000), ("(wh/", 1), ("(w/m", 1), ("(w m-2", 1),
             ]
+            isMeanPower = text.contains("(w/m") || text.contains("(w m-2")
             wattHoursPerUnit = units.first { text.contains($0.name) }?.wattHours
         }
         columns = Dictionary(zip(cells.map(\.nameKey), cells.indices)) { first, _ in first }
@@ -96,8 +111,13 @@ struct IrradianceLayout {
             cell("YEAR", cells), cell("MO", cells) ?? "1", cell("DY", cells) ?? "1")
         if !has("DY") { day += Int(try Self.exported(cell("DOY", cells), within: 1...366)) - 1 }
         guard let hour = cell("HR", cells) else {
+            guard !isUTC || abs(place.longitude) <= 100 else {
+                throw ValueProblem(
+                    Phrase("Days in UTC divide the daylight here. Download local solar time."))
+            }
             return IrradianceFile.Value(
-                place: place, day: day, hours: 24, wattHours: energy * wattHoursPerUnit)
+                place: place, day: day, hours: 24,
+                wattHours: energy * wattHoursPerUnit * (isMeanPower ? 24 : 1))
         }
         if isUTC {
             day += Self.daysAhead(atHour: try Self.exported(hour, within: 0...23), of: place)

@@ -78,10 +78,10 @@ extension PlatformFields {
 }
 
 extension ExternalID {
-    /// A name that is not a valid id becomes 32 hex digits of the SHA-256 of its lower case.
+    /// An invalid id, or one with a point, becomes 32 hex digits of the SHA-256 of its lower case.
     package init?(platformName name: String) {
         guard
-            let id = ExternalID(written: name)
+            let id = (name.unicodeScalars.contains(".") ? nil : ExternalID(written: name))
                 ?? ExternalID(Digest.sha256(Array(name.lowercased().utf8)).hex.prefix(32))
         else { return nil }
         self = id

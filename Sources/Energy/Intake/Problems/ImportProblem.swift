@@ -9,6 +9,8 @@ package struct ImportProblem: Error, Hashable, Sendable, Codable, CustomStringCo
     package var remedy: Remedy?
     /// The number of the ledger's refusal, if it is one.
     package var number: Int?
+    /// For a question about consumption: see ``ColumnOutline/firstRows``.
+    package var firstRows: [[String]]?
 
     package init(_ sentences: Phrase?..., remedy: Remedy? = nil) {
         self.sentences = sentences.compactMap(\.self)

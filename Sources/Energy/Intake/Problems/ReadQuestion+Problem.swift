@@ -42,7 +42,7 @@ extension ReadQuestion {
                     "The rows are {found} s apart, not {specified} s.",
                     ["found": found, "specified": specified]),
                 remedy: .set(.interval, to: String(found)))
-        case .consumption(let problem): problem
+        case .worded(let problem): problem
         case .unevenRows: Self.uneven
         case .timeMissing:
             ImportProblem(

@@ -43,6 +43,6 @@ package enum ReadQuestion: Hashable, Sendable {
     case timeMissing
     /// The user's column mapping gives two columns a role that only one can have.
     case repeatedRole(ColumnRole)
-    /// A question that only a file of consumption raises.
-    case consumption(ImportProblem)
+    /// A question that no caller needs to tell from others.
+    case worded(ImportProblem)
 }

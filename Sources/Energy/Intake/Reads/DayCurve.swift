@@ -1,9 +1,9 @@
 /// Energy by the hour of the day, on the clock of a file.
-struct DayCurve: Sendable {
+package struct DayCurve: Sendable {
     /// Empty until it has energy, since a fleet's daily file needs none.
     private var hours: [UInt128] = []
 
-    subscript(hour: Int) -> UInt128 { hours.isEmpty ? 0 : hours[hour] }
+    package subscript(hour: Int) -> UInt128 { hours.isEmpty ? 0 : hours[hour] }
 
     mutating func add(_ energy: UInt128, at seconds: Int) {
         guard energy > 0, seconds >= 0 else { return }

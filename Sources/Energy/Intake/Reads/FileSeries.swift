@@ -70,20 +70,24 @@ package struct FileSeries: Sendable {
         return survey
     }
 
-    /// - Parameter end: of the row's window, where it tells both.
-    mutating func add(
-        _ id: ExternalID, _ time: WrittenTime, _ energy: NanoWattHours, until end: WrittenTime?
-    ) {
-        rows += 1
+    /// - Parameter line: nil for a row without a value, which only ends the row before it.
+    mutating func add(_ value: RowReader.Value, line: Int?) {
+        let id: ExternalID = value.device
+        guard let time = value.start ?? value.end, line != nil || devices.contains(id) else {
+            return
+        }
+        let end: Int? = value.start == nil ? nil : value.end?.axis
+        let row: RowLog.Row = .init(
+            energy: value.energy, time: time, end: end ?? .min, line: line ?? 0)
+        if line != nil { rows += 1 }
         let (isNew, position) = devices.append(id)
         if !isNew, position != latestPosition { areContiguous = false }
         latestPosition = position
         let place = position - FileSeries.surveyedDevices
         guard place >= 0 else {
             if isNew { surveys.append(SeriesSurvey()) }
-            return surveys[position].add(time, energy, until: end?.axis)
+            return surveys[position].add(row)
         }
-        let row = RowLog.Row(energy: energy, time: time, end: end?.axis ?? .min)
         if isNew {
             chains.append(log.append(row, to: nil))
         } else {

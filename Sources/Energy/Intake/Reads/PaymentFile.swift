@@ -153,6 +153,6 @@ package struct PaymentFile: Sendable {
                 end: WrittenTime(payment.end), energy: NanoWattHours($0),
                 kind: reader.options.kind, zone: .utc)
         }
-        reader.prepared?[payment.line] = .success([value.map { .value($0) } ?? .blank])
+        reader.prepared?[payment.line] = .success([value.map { .value($0) } ?? .blank(nil)])
     }
 }

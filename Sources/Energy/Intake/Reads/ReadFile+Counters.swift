@@ -1,3 +1,4 @@
+import Localization
 import Wire
 
 /// Tells counters from the energy of each row.
@@ -11,6 +12,7 @@ extension ReadFile {
         guard columns.kind == nil, !columns.hasWindows || isReading || isLifetime else { return }
         var votes: [ValueKind: Int] = [:]
         var isOpen = false
+        var fall: Int?
         for survey in series.values {
             guard let step = survey.spacing.common else { continue }
             if isLifetime, survey.shape.isSteady, survey.shape.rises > 0 {
@@ -37,18 +39,35 @@ extension ReadFile {
                 votes[.energy, default: 0] += survey.rows
             } else {
                 isOpen = true
+                if fall == nil { fall = survey.firstFall }
             }
         }
         let likely = votes.max { $0.value < $1.value }?.key
         switch options.kind {
         case .aggregate: kind = likely.flatMap { $0 == .energy ? nil : $0 } ?? .counter
         case nil:
+            if likely == nil, let fall {
+                throw Self.question(fallingIn: fall, isLifetime: isLifetime)
+            }
             guard likely != nil || !isOpen else { throw .question(.counterOrEnergy) }
             kind = likely ?? .energy
         default: kind = .energy
         }
-        if columns.hasWindows, kind != .energy { kind = .counter }
+        // A lifetime counter that wraps within a short file looks like a daily one.
+        let neverRestarts: Bool = names.allSatisfy { $0.has(["lifetime", "etotal", "totwhout"]) }
+        if columns.hasWindows || neverRestarts, kind != .energy { kind = .counter }
         if kind != .energy { try refuseMultiplier() }
+    }
+
+    private static func question(fallingIn line: Int, isLifetime: Bool) -> IntakeError {
+        .ask(
+            Phrase(
+                """
+                The values rise, but fall in line {line}: say whether they are a counter \
+                or the energy of each row.
+                """, ["line": String(line)]),
+            remedy: isLifetime
+                ? .set(.kind, to: "aggregate") : .set(.kind, to: "aggregate", "history"))
     }
 
     /// A meter behind current transformers counts only a fraction of the energy.
@@ -103,7 +122,9 @@ extension ReadFile {
             }
         }
         series.counted = counted
-        guard spikes.isEmpty, !rows.spikes.isEmpty else { return }
+        guard spikes.isEmpty, carriedOver.isEmpty, !rows.spikes.isEmpty || !rows.carriedOver.isEmpty
+        else { return }
+        carriedOver = rows.carriedOver
         spikes = rows.spikes
         try countRestartingCounters()
     }

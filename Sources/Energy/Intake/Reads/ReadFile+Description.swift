@@ -4,8 +4,37 @@ import Wire
 
 /// What was understood of a file, for summaries and for repeating an import.
 extension ReadFile {
+    /// The units and zones in which the rows were read.
+    struct Usage {
+        fileprivate var units: [EnergyUnit] = []
+        fileprivate var zones: [Zone] = []
+        fileprivate var statesZone: Bool = false
+
+        mutating func add(_ value: RowReader.Value, isUTC: Bool) {
+            if let unit = value.unit, !units.contains(unit) { units.append(unit) }
+            let hasOffset: Bool = (value.start ?? value.end)?.offset != nil
+            let zone: Zone = isUTC ? .utc : value.zone
+            if hasOffset || !zone.isAssumed { statesZone = true }
+            if !hasOffset, !zones.contains(zone) { zones.append(zone) }
+        }
+    }
+
+    package var units: [String] { usage.units.map(\.symbol) }
+    /// The zones of the times that have no offset.
+    package var zones: [String] { usage.zones.map(\.name) }
+    /// Whether neither the file nor its user says anything about the zone.
+    package var assumesZone: Bool { !usage.statesZone }
+    /// Whether the zone is the one in the file's header or title.
+    package var namesZone: Bool { givenOptions.timeZone.isAssumed && columns.namedZone != nil }
+
+    package func inUTC() throws(IntakeError) -> ReadFile {
+        var options: ReadOptions = givenOptions
+        options.timeZone = .utc
+        return try ReadFile(table, options)
+    }
+
     /// Whether times without an offset are read as UTC.
-    package var isUTC: Bool { reader.options.timeZone == .utc }
+    package var isUTC: Bool { usage.zones.allSatisfy { $0 == .utc } }
 
     /// Whether the file states its unit, which no option overrules.
     package var statesUnit: Bool { columns.hasUnit }
@@ -75,7 +104,7 @@ extension ReadFile {
         if let unit = options.unit { settled.append((.unit, unit.symbol)) }
         if let order = reader.order { settled.append((.dates, order.rawValue)) }
         if case .known(let mark) = reader.decimal { settled.append((.decimal, mark.rawValue)) }
-        if options.timeZone != .utc { settled.append((.timeZone, options.timeZone.name)) }
+        if !options.timeZone.isAssumed { settled.append((.timeZone, options.timeZone.name)) }
         let isCounter = kind != .energy && !columns.hasWindows
         if let stated = isCounter ? .aggregate : options.kind {
             settled.append((.kind, "\(stated)"))

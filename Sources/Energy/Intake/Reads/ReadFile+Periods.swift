@@ -22,6 +22,14 @@ extension ReadFile {
         return ends[0]...ends[1]
     }
 
+    /// `kWh/day` is energy only in rows of one day.
+    func refuseDailyMeans() throws(IntakeError) {
+        guard !columns.isOwn, let name = energyColumns.first(where: { ColumnName([$0]).isPerDay }),
+            series.values.contains(where: { $0.rowSeconds.map { $0 > 90_000 } == true })
+        else { return }
+        throw .question(.otherUnit("kWh/d", column: name))
+    }
+
     /// Whether no single number of seconds gives the periods.
     var hasVaryingPeriods: Bool {
         reader.closedPeriod != nil || lengths.contains { $0?.isEven == false }

@@ -24,6 +24,9 @@ package struct ReadFile: Sendable {
     /// What is wrong with the first one of them.
     package private(set) var firstProblem: RowProblem?
     var reader: RowReader
+    /// As the user gave them, whereas the reader's include what the file has shown.
+    private(set) var givenOptions: ReadOptions = .init()
+    private(set) var usage: Usage = .init()
     /// By the devices' positions in ``series``; empty if the rows state their windows.
     private(set) var lengths: [Spacing.Lengths?] = []
     private(set) var commonStep: Step?
@@ -34,8 +37,10 @@ package struct ReadFile: Sendable {
 
     /// The records in order of time, if the file's columns are days and its rows their hours.
     var sortedRecords: [TableRecord]?
-    /// The values of daily counters that the next row shows to be too high, by their UTC time.
+    /// The values of daily counters that later rows show to be faulty, by their UTC time.
     var spikes: Set<RowReader.Key> = []
+    /// The first values of days that the later rows show to include an earlier day.
+    var carriedOver: Set<RowReader.Key> = []
     /// The devices that have rows of the type `aggregate`.
     private var statedCounters: Set<ExternalID> = []
 
@@ -50,8 +55,7 @@ package struct ReadFile: Sendable {
         self.table = table
         columns = try ReadColumns(head, of: table, options)
         try columns.checkUnit(options, head)
-        var options = options
-        if columns.isStampedAtEnd { options.timestampMeans = .end }
+        givenOptions = options
         guard
             columns.device != nil || options.deviceExternalID != nil
                 || columns.energies.allSatisfy({ $0.device != nil })
@@ -81,7 +85,6 @@ package struct ReadFile: Sendable {
     ) throws(IntakeError) {
         var options = options
         options.deviceExternalID = nil
-        if found.read.isStampedAtEnd { options.timestampMeans = .end }
         (self.table, columns, reader) = (table, found.read, RowReader(table, found.read, options))
         try surveyConsumption(isNamed: found.isNamed)
     }
@@ -253,25 +256,26 @@ package struct ReadFile: Sendable {
         let isChecked = options.deviceExternalID != nil && !columns.isOwn
         let reader = reader
         var repeats = RepeatedTimes()
+        var usage: Usage = .init()
+        let hasUTCColumn: Bool = columns.utcTimes.contains { $0 == columns.start?.column }
         var texts = columns.needsEvidence ? TextEvidence(columns) : nil
         try forEachRecord { record in
             texts?.add(record, reader)
             do throws(RowProblem) {
                 for outcome in try reader.read(record) {
                     switch outcome {
-                    case .blank: blank += 1
+                    case .blank(let value):
+                        blank += 1
+                        if let value, value.end == nil { series.add(value, line: nil) }
                     case .skipped: skipped += 1
                     case .value(let value):
                         if isChecked, let column = columns.device, meters.count < 5 {
                             meters.insert(reader.text(column, record))
                         }
                         if !columns.isOwn { repeats.add(value, record) }
-                        if let time = value.start ?? value.end {
-                            if value.kind == .aggregate { counters.insert(value.device) }
-                            series.add(
-                                value.device, time, value.energy,
-                                until: value.start == nil ? nil : value.end)
-                        }
+                        if value.kind == .aggregate { counters.insert(value.device) }
+                        usage.add(value, isUTC: hasUTCColumn)
+                        series.add(value, line: record.line)
                     }
                 }
             } catch {
@@ -281,6 +285,7 @@ package struct ReadFile: Sendable {
             return true
         }
         series.finish()
+        self.usage = usage
         statedCounters = counters
         self.firstProblem = firstProblem
         (self.series, blankRows, skippedRows, problemRows) = (series, blank, skipped, problems)
@@ -312,6 +317,7 @@ package struct ReadFile: Sendable {
     }
 
     mutating func findLengths(_ options: ReadOptions) throws(IntakeError) {
+        try refuseDailyMeans()
         guard !columns.hasWindows else { return }
         let hasPower = columns.hasPower
         var counts: [Step: Int] = [:]

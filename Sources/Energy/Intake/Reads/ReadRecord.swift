@@ -28,6 +28,8 @@ package struct ReadRecord: Hashable, Sendable {
     package let isKindTold: Bool
     /// Which of its row's times of day it is, if the row has a column for each.
     package var slot = 0
+    /// Whether the start is that of the sender's previous value, and not its own statement.
+    package var isStartInferred: Bool = false
 
     package init(
         line: Int, externalID: ExternalID, start: Timestamp?, end: Timestamp,

@@ -24,6 +24,7 @@ package struct ReadRows {
     private var dayCounters: [ExternalID: DayCounter] = [:]
     /// The values of daily counters so far that the next row has taken back.
     private(set) var spikes: Set<RowReader.Key> = []
+    private(set) var carriedOver: Set<RowReader.Key> = []
     private var clockChanges = ClockChanges()
     /// The end of each device's last delta, if that had no usable value.
     private var passedOver: [ExternalID: Timestamp] = [:]
@@ -31,6 +32,8 @@ package struct ReadRows {
     private var lastDigit = 12
     /// Consumption only: the zone of each site's times without an offset. An assumed one prevails.
     private(set) var localZones: [ExternalID: Zone] = [:]
+    /// Consumption only: the midnights among each site's times with an offset.
+    private(set) var midnights: [ExternalID: Set<Int>] = [:]
 
     /// Wh to which the values read so far are rounded: 1, 10, 100 or 1000.
     package var stepWattHours: UInt64 { (9..<max(9, lastDigit)).reduce(1) { step, _ in step * 10 } }
@@ -113,6 +116,9 @@ package struct ReadRows {
     }
 
     private mutating func noteZone(of value: RowReader.Value) {
+        if let time = value.start, time.offset != nil, time.isMidnight {
+            midnights[value.device, default: []].insert(time.axis)
+        }
         guard (value.start ?? value.end)?.offset == nil,
             !file.columns.utcTimes.contains(file.columns.start?.column ?? -1),
             localZones[value.device]?.isAssumed != true
@@ -254,7 +260,8 @@ package struct ReadRows {
         }
         guard last.time < end else { return nil }
         // An hour's difference is a change of the clocks.
-        let isSamePeriod = last.time.rawValue > begin.rawValue + 3_600
+        let missedRestart: Bool = last.time == start && value.energy >= last.value
+        let isSamePeriod = last.time.rawValue > begin.rawValue + 3_600 || missedRestart
         // The next value that is back at the level also covers the time of a dip.
         if isSamePeriod, value.energy < last.value {
             counters[value.device] = last
@@ -318,12 +325,18 @@ package struct ReadRows {
             let last = Timestamp(UInt64(counter.time))
             guard last < moment else { return nil }
             // In a file of UTC times, the plant's day goes on across the file's midnight.
-            if last >= start || now - counter.time <= 7_200 || shown == 0 || counter.shows(shown) {
+            if last >= start || now - counter.time <= 7_200 || shown == 0
+                || counter.continues(to: shown, at: now)
+            {
                 if counter.isAfterSpike(shown, at: now) {
                     spikes.insert(RowReader.Key(device: value.device, time: counter.time))
                 }
                 let gain = counter.gain(to: shown, at: now)
                 dayCounters[value.device] = counter
+                spikes.formUnion(counter.bridged.map { .init(device: value.device, time: $0) })
+                if let time = counter.carriedOver {
+                    carriedOver.insert(.init(device: value.device, time: time))
+                }
                 let from = gain > 0 && (gain < shown || start == moment) ? last : max(last, start)
                 guard from < moment else { return nil }
                 return NanoWattHours(gain).map { record.read(value, from, moment, $0) }
@@ -334,6 +347,13 @@ package struct ReadRows {
             start >= moment
             || file.series.quirks(of: value.device)?.staleDays.contains(stamp.dayNumber) == true
         dayCounters[value.device] = DayCounter(shown, at: now, isStale: isStale)
+        guard !file.carriedOver.contains(.init(device: value.device, time: now)) else {
+            throw RowProblem(
+                line: record.line,
+                message: Phrase(
+                    "the counter missed its restart: the energy from {start} to {end} is left out",
+                    ["start": start, "end": moment]))
+        }
         return isStale ? nil : record.read(value, start, moment, value.energy)
     }
 

@@ -13,6 +13,8 @@ final class RowLog: Sendable {
         let time: WrittenTime
         /// The end of its window on the axis of `time`; `Int.min` if it states none.
         let end: Int
+        /// 0 for a row without a value.
+        let line: Int
         var next = 0
     }
 
@@ -74,7 +76,7 @@ final class RowLog: Sendable {
             var (survey, place) = (SeriesSurvey(), chain.first)
             while true {
                 let row = storage.address(place).pointee
-                survey.add(row.time, row.energy, until: row.end == .min ? nil : row.end)
+                survey.add(row)
                 guard place != chain.last else { return survey }
                 place = row.next
             }

@@ -22,6 +22,7 @@ struct RowReader: Sendable {
         /// Whether it is mean power, so that `energy` is that of an hour.
         var isPower = false
         var lacksRepeatedHour = false
+        var unit: EnergyUnit?
 
         var key: Key? { (start ?? end).map { Key(device: device, time: $0.axis) } }
 
@@ -47,7 +48,7 @@ struct RowReader: Sendable {
     enum Outcome {
         case value(Value)
         /// The row has a time and no value.
-        case blank
+        case blank(Value?)
         /// Totals, remarks, and rows that the row filter leaves out.
         case skipped
     }
@@ -79,7 +80,7 @@ struct RowReader: Sendable {
             }
         guard needsAllParts else { return outcomes }
         return outcomes.map { outcome in
-            if case .value(let value) = outcome, value.isPartial { .blank } else { outcome }
+            if case .value(let value) = outcome, value.isPartial { .blank(value) } else { outcome }
         }
     }
 
@@ -118,14 +119,14 @@ struct RowReader: Sendable {
             if sum == nil { sum = value } else { try sum?.add(value, line: record.line) }
         }
         sum?.isPartial = parts < outcomes.count
-        return [sum.map(Outcome.value) ?? .blank]
+        return [sum.map(Outcome.value) ?? outcomes[0]]
     }
 
     private func read(
         _ record: TableRecord, _ column: ReadColumns.Energy, into value: Value
     ) throws(RowProblem) -> Outcome {
         let written = text(column.column, record)
-        guard !written.isNoValue else { return .blank }
+        guard !written.isNoValue else { return .blank(value) }
         let cell: EnergyCell = EnergyCell(written)
         var text: String = cell.conversion == nil || columns.isConsumption ? cell.number : written
         let own: EnergyUnit? = cell.conversion == nil ? cell.unit : .kilowattHour
@@ -139,6 +140,7 @@ struct RowReader: Sendable {
         do throws(ValueProblem) {
             let measured = try unit.measurement(text, decimal)
             value.energy = measured.energy
+            value.unit = unit
             value.lastDigit = measured.lastDigit
             if let conversion = own == nil
                 ? stating(column, in: record).conversion : cell.conversion
@@ -311,6 +313,10 @@ struct RowReader: Sendable {
 
 extension RowReader {
     init(_ table: TableFile, _ columns: ReadColumns, _ options: ReadOptions) {
+        var options: ReadOptions = options
+        let named: Zone? = options.timeZone.isAssumed ? columns.namedZone : nil
+        if let named { options.timeZone = named }
+        if columns.isStampedAtEnd { options.timestampMeans = .end }
         self.init(
             columns: columns, options: options, order: options.dateOrder,
             decimal: options.decimalMark.map { .known($0) }

@@ -68,7 +68,14 @@ package struct SeriesSurvey: Sendable {
     private var sum: UInt128 = 0
     /// What the values rose by.
     private var gain: UInt128 = 0
-    private var previous: (time: WrittenTime, value: UInt128)?
+    private typealias Point = (time: WrittenTime, value: UInt128, line: Int)
+    private var previous: Point?
+    /// Also of a row without a value.
+    private var previousTime: WrittenTime?
+    private var highest: (value: UInt128, line: Int) = (0, 0)
+    private var steepest: (value: UInt128, line: Int) = (0, 0)
+    /// The line of the first value above 0 that is lower than the one before it.
+    private(set) var firstFall: Int?
     /// The value of the earliest row, and the largest of all others.
     private var firstValue: UInt128 = 0
     private var mostOfOthers: UInt128 = 0
@@ -84,14 +91,21 @@ package struct SeriesSurvey: Sendable {
     /// Energy by the hour of the file's clock.
     private var hours = DayCurve()
     private var gainHours = DayCurve()
+    /// The number of rises, on which a counter's jumps have little effect.
+    private var riseHours: DayCurve = .init()
     /// The first value above 0, where a 0 stands before it, and the most that came later.
     private var firstJump: UInt128?
     private var mostLater: UInt128 = 0
 
-    /// - Parameter end: of the row's window on the same axis, where it tells both.
-    mutating func add(_ time: WrittenTime, _ energy: NanoWattHours, until end: Int?) {
+    mutating func add(_ row: RowLog.Row) {
+        let time: WrittenTime = row.time
+        if let previousTime { measure(from: previousTime, to: time) }
+        previousTime = time
+        guard row.line > 0 else { return }
+        let end: Int? = row.end == .min ? nil : row.end
         let axis = time.axis
-        let value = energy.rawValue
+        let value = row.energy.rawValue
+        if value > highest.value { highest = (value, row.line) }
         rows += 1
         if value > 0 {
             rowsWithEnergy += 1
@@ -114,14 +128,14 @@ package struct SeriesSurvey: Sendable {
         let days = UInt128(max(1, length / Int(Timestamp.secondsPerDay)))
         day.sum &+= value / days
         if let previous, previous.time.axis < axis {
-            follow(previous, (time, value))
+            follow(previous, (time, value, row.line))
         } else if let previous, previous.time.axis > axis {
             isUnordered = true
-            follow((time, value), previous)
+            follow((time, value, row.line), previous)
         }
         if day.sum > biggest.sum { bestStart = day.start }
         biggest = (max(biggest.sum, day.sum), max(biggest.gain, day.gain))
-        previous = (time, value)
+        previous = (time, value, row.line)
         guard value > 0 else { return }
         if let last = lastAboveZero, abs(axis - last.time) >= SeriesShape.longRow {
             if last.time < axis {
@@ -133,10 +147,7 @@ package struct SeriesSurvey: Sendable {
         lastAboveZero = (axis, value)
     }
 
-    private mutating func follow(
-        _ before: (time: WrittenTime, value: UInt128), _ after: (time: WrittenTime, value: UInt128)
-    ) {
-        let (from, to) = (before.time, after.time)
+    private mutating func measure(from: WrittenTime, to: WrittenTime) {
         // Days and months with offsets are even on the wall clock only.
         if from.isMidnight, to.isMidnight {
             spacing.add(from.wallSeconds, to.wallSeconds)
@@ -146,10 +157,19 @@ package struct SeriesSurvey: Sendable {
         if from.offset != to.offset, from.isMidnight, to.isMidnight {
             (offsets[from.wallSeconds], offsets[to.wallSeconds]) = (from.offset, to.offset)
         }
+    }
+
+    private mutating func follow(_ before: Point, _ after: Point) {
+        let (from, to) = (before.time, after.time)
+        if after.value > before.value + steepest.value {
+            steepest = (after.value - before.value, after.line)
+        }
+        if firstFall == nil, after.value > 0, after.value < before.value { firstFall = after.line }
         shape.add((from.axis, before.value), (to.axis, after.value))
         rise(from: before.value, to: after.value, within: to.axis - from.axis)
         if after.value > before.value, to.axis - from.axis <= SeriesSurvey.longestHourlyRow {
             gainHours.add(after.value - before.value, at: to.axis)
+            riseHours.add(1, at: (from.axis + to.axis) / 2)
         }
         let day = from.dayNumber
         guard day == to.dayNumber, before.value != after.value,
@@ -164,11 +184,23 @@ package struct SeriesSurvey: Sendable {
         }
     }
 
+    /// The length of its rows; nil for a single one without an end.
+    var rowSeconds: Int? { shortestWindow < .max ? shortestWindow : spacing.common?.seconds }
+
+    /// The hours in which it generates; nil if the rows are too long to show them.
+    package func curve(_ kind: ValueKind) -> DayCurve? {
+        guard let rowSeconds, rowSeconds <= SeriesSurvey.longestHourlyRow else { return nil }
+        return kind == .energy ? hours : riseHours
+    }
+
     /// Whether the rows show the course of the day, and no four hours of it are dark.
     func hasNoNight(_ kind: ValueKind) -> Bool {
-        let length = shortestWindow < .max ? shortestWindow : spacing.common?.seconds ?? .max
-        return length <= SeriesSurvey.longestHourlyRow
-            && (kind == .energy ? hours : gainHours).hasNoNight
+        curve(kind) != nil && (kind == .energy ? hours : gainHours).hasNoNight
+    }
+
+    /// The line of the largest value, or of a counter's largest rise.
+    package func highestLine(_ kind: ValueKind) -> Int {
+        kind == .energy ? highest.line : steepest.line
     }
 
     /// Whether a counter's first value is far above all later ones, which it would block.
@@ -224,20 +256,6 @@ package struct SeriesSurvey: Sendable {
     /// The same up to the last moment of the last window, where rows tell theirs.
     var covered: ClosedRange<Timestamp>? {
         period.map { $0.lowerBound...max($0.upperBound, Timestamp(UInt64(max(end, 1) - 1))) }
-    }
-
-    /// How much of the energy of rows by the hour is from the middle of the night, in per cent, if
-    /// the file's clock is UTC and the device at this longitude; nil for days and counters.
-    package func nightPercent(longitude: Double) -> Int? {
-        guard sum > 0, let step = spacing.common, step.seconds <= 3_600, !shape.isSteady else {
-            return nil
-        }
-        let night = (0..<24).filter { hour in
-            let local = (Double(hour) + 0.5 + longitude / 15 + 24)
-                .truncatingRemainder(dividingBy: 24)
-            return local < 3 || local >= 21
-        }
-        return Int(night.reduce(UInt128(0)) { $0 + hours[$1] } * 100 / sum)
     }
 
     /// Rows of a day or more that are missing between others, and the day of the first one.

@@ -21,6 +21,10 @@ enum Step: Hashable, Sendable {
         self = .seconds(to - from)
     }
 
+    var isUsual: Bool {
+        [60, 300, 600, 900, 1_800, 3_600, 86_400, 604_800].contains(seconds) || self == .months(1)
+    }
+
     /// Roughly, for comparisons.
     var seconds: Int {
         switch self {
@@ -62,8 +66,26 @@ struct Spacing: Sendable {
     static let shortestBill = 25 * Step.day.seconds
 
     private var runs: [Run] = []
-    /// Distances that occur one after the other: others are holes.
-    private var steps: Set<Step> = []
+
+    /// The distances that are lengths of rows; the others are holes.
+    ///
+    /// A length occurs twice in a row. But a few equal multiples of a shorter distance are holes
+    /// too, unless the logger has changed to a usual length for good.
+    private var steps: Set<Step> {
+        let shortest: Step? = shortest
+        let first: Int? = runs.firstIndex { $0.step == shortest }
+        let last: Int? = runs.lastIndex { $0.step == shortest }
+        guard let shortest, let first, let last else { return [] }
+        return Set(
+            runs.indices.filter { runs[$0].count > 1 }.map { index in
+                let run: Run = runs[index]
+                let isChange: Bool = run.step.isUsual && !(first...last).contains(index)
+                let isHole: Bool =
+                    run.count < 6 && !isChange && shortest.isUsual
+                    && run.step.seconds.isMultiple(of: shortest.seconds)
+                return isHole ? shortest : run.step
+            })
+    }
 
     /// Takes the distance between two rows that follow each other.
     mutating func add(_ one: Int, _ other: Int) {
@@ -73,7 +95,6 @@ struct Spacing: Sendable {
         if let last = runs.last, last.step == step {
             runs[runs.count - 1].count += 1
             runs[runs.count - 1].from = min(last.from, from)
-            steps.insert(step)
         } else {
             runs.append(Run(from: from, step: step, count: 1))
         }
@@ -109,9 +130,16 @@ struct Spacing: Sendable {
 
     /// The length that most rows have; nil for a single row.
     var common: Step? {
+        guard runs.count > 1 else { return runs.first?.step }
+        let steps: Set<Step> = steps
         var counts: [Step: Int] = [:]
         for run in runs where steps.isEmpty || steps.contains(run.step) {
             counts[run.step, default: 0] += run.count
+        }
+        if steps.isEmpty, let shortest, shortest.isUsual, !isLikeBills,
+            runs.allSatisfy({ $0.step.seconds.isMultiple(of: shortest.seconds) })
+        {
+            return shortest
         }
         // Of two that are as frequent, the longer one may be a hole.
         return counts.min { ($1.value, $0.key.seconds) < ($0.value, $1.key.seconds) }?.key
@@ -172,7 +200,9 @@ struct Spacing: Sendable {
         for run in runs where !steps.contains(run.step) && run.step != common {
             let usual = lengths.step(at: run.from, isEnd: false).seconds
             let near = bill.map { Step.day.seconds..<$0.seconds * 3 / 2 } ?? usual * 3 / 4..<usual
-            guard near.contains(run.step.seconds), run.step.seconds < 2 * usual - usual / 10
+            let isPart: Bool = run.step.isUsual && run.step.seconds < usual
+            guard near.contains(run.step.seconds) || isPart,
+                run.step.seconds < 2 * usual - usual / 10
             else { continue }
             lengths.after[run.from] = run.step
             lengths.before[run.step.shift(run.from)] = run.step

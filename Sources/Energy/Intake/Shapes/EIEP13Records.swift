@@ -26,7 +26,8 @@ struct EIEP13Records: TableShape {
             return (time.hasSuffix(":01") ? "\(time.dropLast())0" : time) + offset
         }
         let site: String = [2, 5, 7].map(record.text).joined(separator: " ")
-        let flow: String = Self.flows[record.text(6), default: record.text(6)]
+        let flow: String = Self.flows[
+            record.text(6), default: "\(RowLabels.unknownCode) \(record.text(6))"]
         return [TableRecord(line: record.line, fields: [site, flow] + times + [record.text(12)])]
     }
 }

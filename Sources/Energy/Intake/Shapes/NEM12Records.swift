@@ -20,9 +20,14 @@ struct NEM12Records: TableShape {
     private let firstLine: Int
     private var channel: Channel?
     private var hasHeader: Bool = false
+    /// The suffixes of each connection's channels.
+    private var suffixes: [String: Set<String>] = [:]
+    /// The latest day, whose records `400` can still mark values as missing.
+    private var day: [TableRecord] = []
+    let padsWithZeros: Bool = true
 
     /// Nil for any other table. Retailers often leave out the opening record `100`.
-    init?(_ head: [TableRecord], zone: Zone) {
+    init?(_ head: [TableRecord], of table: TableFile, zone: Zone) throws(IntakeError) {
         guard let first = head.prefix(20).firstIndex(where: { Int($0.text(0)) != nil }) else {
             return nil
         }
@@ -34,6 +39,12 @@ struct NEM12Records: TableShape {
             return nil
         }
         offsetHours = zone.name == "Australia/Perth" ? 8 : 10
+        try table.forEachRecord(below: 0) { record in
+            if record.text(0) == "200" {
+                suffixes[record.text(1), default: []].insert(record.text(4).uppercased())
+            }
+            return suffixes.count <= ConsumptionFile.siteLimit
+        }
     }
 
     var notes: [Phrase] {
@@ -46,12 +57,26 @@ struct NEM12Records: TableShape {
             switch record.text(0) {
             case "200":
                 channel = nil
-                channel = try Self.channel(of: record)
+                channel = try channel(of: record)
                 return header(in: record)
             case "100": return header(in: record)
             case "250": return [try period(of: record)]
-            case "300": return try intervals(of: record)
-            case "400", "500", "550", "900": return []
+            case "300":
+                let previous: [TableRecord] = day
+                day = try intervals(of: record)
+                return previous
+            case "400":
+                if record.text(3).hasPrefix("N"), let first = Int(record.text(1)),
+                    let last = Int(record.text(2))
+                {
+                    for (index, row) in day.enumerated() where first <= index + 1 && index < last {
+                        day[index] = TableRecord(
+                            line: row.line, fields: row.fields[..<4] + ["", row.fields[5]],
+                            part: index)
+                    }
+                }
+                return []
+            case "500", "550", "900": return []
             case let other:
                 if record.isEmpty { return [] }
                 throw ValueProblem(other, isNotAmong: ["100", "200", "300", "400", "500", "900"])
@@ -60,6 +85,8 @@ struct NEM12Records: TableShape {
             throw RowProblem(line: record.line, message: error.message)
         }
     }
+
+    mutating func finish() -> [TableRecord] { day }
 
     private mutating func header(in record: TableRecord) -> [TableRecord] {
         defer { hasHeader = true }
@@ -73,25 +100,34 @@ struct NEM12Records: TableShape {
         }
         // The direction is that of the grid, which exports what a site imports.
         let labels: [String] = [
-            "\(record.text(1)) \(record.text(4))", record.text(7) == "E" ? "Import" : "Export",
+            "\(record.text(1)) \(record.text(4))",
+            ["E": "Import", "I": "Export"][record.text(7), default: RowLabels.unknownCode],
         ]
         return TableRecord(line: record.line, fields: labels + times + [18, 19].map(record.text))
     }
 
-    private static func channel(of record: TableRecord) throws(ValueProblem) -> Channel {
+    /// By AEMO's table of suffixes. The master meter E is preferred to the average D, that to the
+    /// check meter F, and all of them to the net figure N.
+    private func flow(of suffix: String, at connection: String) -> String {
+        guard let letter = suffix.first, "ABCDEFGHJKLMNPQRSTUVWXYZ".contains(letter) else {
+            return "\(RowLabels.unknownCode) \(suffix)"
+        }
+        if "ABC".contains(letter) { return "Export" }
+        if "JKLPQRSTUX".contains(letter) { return "Reactive" }
+        guard "EDFN".contains(letter) else { return "Other quantity" }
+        let isRepeated: Bool = "EDFN".prefix { $0 != letter }.contains {
+            suffixes[connection, default: []].contains("\($0)\(suffix.dropFirst())")
+        }
+        return isRepeated ? "Second measurement" : letter == "N" ? "Net" : "Import"
+    }
+
+    private func channel(of record: TableRecord) throws(ValueProblem) -> Channel {
         let lengths: [Int] = [1, 5, 10, 15, 30, 60]
         guard let minutes = Int(record.text(8)), lengths.contains(minutes) else {
             throw ValueProblem(record.text(8), isNotAmong: lengths.map(String.init))
         }
         let suffix: String = record.text(4).uppercased()
-        let flow: String =
-            switch suffix.first {
-            case "E": "Import"
-            case "B": "Export"
-            case "N": "Net"
-            case "K", "Q": "Reactive"
-            default: suffix
-            }
+        let flow: String = flow(of: suffix, at: record.text(1))
         return Channel(
             site: "\(record.text(1)) \(suffix)", flow: flow, unit: record.text(7),
             seconds: minutes * 60)
@@ -110,13 +146,16 @@ struct NEM12Records: TableShape {
                     "the day needs {expected} values, not {found}",
                     ["expected": count, "found": values.count]))
         }
+        // The quality N means that there is no data, which is written as zeros.
+        let isMissing: Bool = record.text(values.endIndex).hasPrefix("N")
         let midnight: Int = try WrittenTime(record.text(1)).wallSeconds - offsetHours * 3_600
         let times: [String] = try (0...count).map { index throws(ValueProblem) in
             try WrittenTime.timestamp(midnight + index * channel.seconds).description
         }
         return values.prefix(count).enumerated().map { index, value in
             let fields: [String] = [
-                channel.site, channel.flow, times[index], times[index + 1], value, channel.unit,
+                channel.site, channel.flow, times[index], times[index + 1], isMissing ? "" : value,
+                channel.unit,
             ]
             return TableRecord(line: record.line, fields: fields, part: index)
         }

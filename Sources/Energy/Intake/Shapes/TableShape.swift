@@ -6,6 +6,8 @@ import Localization
 protocol TableShape: Sendable {
     /// The assumptions that the user should check.
     var notes: [Phrase] { get }
+    /// Whether a meter has zeros for the periods that another meter measured.
+    var padsWithZeros: Bool { get }
 
     mutating func rewrite(_ record: TableRecord) throws(RowProblem) -> [TableRecord]
 
@@ -15,6 +17,7 @@ protocol TableShape: Sendable {
 
 extension TableShape {
     var notes: [Phrase] { [] }
+    var padsWithZeros: Bool { false }
 
     mutating func finish() -> [TableRecord] { [] }
 
@@ -42,7 +45,7 @@ extension TableFile {
         guard shapes.isEmpty else { return self }
         let head: [TableRecord] = Array(try head().prefix(TableHead.limit))
         var table: TableFile = self
-        if let records = NEM12Records(head, zone: options.timeZone) {
+        if let records = try NEM12Records(head, of: self, zone: options.timeZone) {
             table.shapes = [records]
         } else if let records = EIEP13Records(head) {
             table.shapes = [records]

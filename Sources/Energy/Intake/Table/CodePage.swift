@@ -15,8 +15,11 @@ enum CodePage: String, CaseIterable {
         let words: [[UInt8]] = bytes.prefix(2_048).split { $0 < 0x40 }
             .filter { String(validating: $0, as: UTF8.self) == nil }.prefix(40).map(Array.init)
         func known(_ decode: ([UInt8]) -> String) -> Int {
-            words.map { decode($0).withoutAccents }.count { word in
-                [Vocabulary.plainConsumption, .purchase, .outflow].contains { $0.matches(word) }
+            words.map { ColumnName([decode($0)]) }.count { word in
+                word.has(ColumnName.date)
+                    || [Vocabulary.plainConsumption, .purchase, .outflow].contains {
+                        $0.matches(word.folded)
+                    }
             }
         }
         let scores: [Int] = Self.allCases.map { page in

@@ -1,5 +1,6 @@
 import Foundation
 import Localization
+import OrderedCollections
 import Primitives
 
 /// Converts Green Button XML (NAESB ESPI) to a table with a row for each interval.
@@ -23,6 +24,8 @@ final class GreenButtonFeed {
         var intervals: [Interval] = []
     }
 
+    private typealias Block = (labels: [String], type: [String: String], intervals: [Interval])
+
     private static let header: [String] = [
         "site", "flow", "series", "start", "end", "value", "unit",
     ]
@@ -32,7 +35,7 @@ final class GreenButtonFeed {
     private static let facts: Set<String> = [
         "title", "kind", "uom", "powerOfTenMultiplier", "flowDirection", "commodity",
         "intervalLength", "accumulationBehaviour", "tzOffset", "dstStartRule", "tou",
-        "unitOfMeasure", "serviceType",
+        "unitOfMeasure", "serviceType", "dataQualifier",
     ]
     private static let units: [String: String] = [
         "72": "Wh", "38": "W", "71": "VAh", "73": "VArh", "169": "therm", "42": "m3", "119": "ft3",
@@ -183,6 +186,7 @@ final class GreenButtonFeed {
         var table: WorkbookText = WorkbookText()
         let places: [Int] = statedColumns
         table.addRow(places.map { Self.header[$0] }, line: 1)
+        var blocks: [Block] = []
         for block in entries where !block.intervals.isEmpty {
             let series: Int? = readings.position([block.parent, block.link])
             let reading: Entry = if let series { readings.all[series] } else { block }
@@ -198,7 +202,10 @@ final class GreenButtonFeed {
                 Self.flow(type, service: point.flatMap { points.all[$0].facts["kind"] }),
                 series.map { "\($0 + 1)" } ?? "",
             ]
-            for interval in Self.withAutumnHour(block.intervals) {
+            blocks.append((labels, type, block.intervals))
+        }
+        for (labels, type, intervals) in try readingCounters(blocks) {
+            for interval in Self.withAutumnHour(intervals) {
                 let cells: [String] = labels + Self.cells(interval, type, isLocal: isLocal)
                 table.addRow(places.map { cells[$0] }, line: interval.line)
             }
@@ -238,21 +245,61 @@ final class GreenButtonFeed {
         return points.count > 1 ? "\(name) \(point + 1)" : name
     }
 
+    /// The label of a series, by ESPI's lists of codes.
     private static func flow(_ type: [String: String], service: String?) -> String {
-        guard [nil, "0"].contains(service), [nil, "0", "1", "2"].contains(type["commodity"]),
+        func code(_ name: String) -> Int { Int(type[name, default: "0"]) ?? -1 }
+        guard [nil, "0"].contains(service), !(3...25).contains(code("commodity")),
             !ColumnName([type["serviceType", default: ""]]).isOtherCarrier
-        else {
-            return "Gas, heat or water"
+        else { return "Gas, heat or water" }
+        if [61, 63, 71, 73].contains(code("uom")) { return "Reactive" }
+        if [10, 19].contains(code("flowDirection")) { return "Export" }
+        if [8, 9, 16, 17, 23, 24, 25].contains(code("dataQualifier")) { return "Extreme value" }
+        let counters: [Int] = [1, 2, 3, 9, 13, 14]
+        let understood: KeyValuePairs<String, [Int]> = [
+            "commodity": [0, 1, 2, 26], "flowDirection": [0, 1, 4, 8],
+            "dataQualifier": [0, 2, 12, 26],
+            "accumulationBehaviour": [0, 4, 6, 12] + counters,
+        ]
+        if let unknown = understood.first(where: { !$0.value.contains(code($0.key)) })?.key {
+            return "\(RowLabels.unknownCode) \(unknown) \(code(unknown))"
         }
-        guard !["1", "2", "3", "9"].contains(type["accumulationBehaviour"]) else {
-            return "Counter"
+        if counters.contains(code("accumulationBehaviour")) { return "Counter" }
+        if type["flowDirection"] == nil, type["uom"] == nil { return "Electricity" }
+        return code("flowDirection") == 4 ? "Net" : "Import"
+    }
+
+    /// A site that has only a register gets its increases.
+    private func readingCounters(_ blocks: [Block]) throws(IntakeError) -> [Block] {
+        let served: Set<String> = .init(
+            blocks.filter { ["Import", "Net"].contains($0.labels[1]) }.map { $0.labels[0] })
+        func isNeeded(_ block: Block) -> Bool {
+            block.labels[1] == "Counter" && !served.contains(block.labels[0])
         }
-        return switch type["flowDirection"] {
-        case nil where type["uom"] == nil: "Electricity"
-        case nil, "0", "1": "Import"
-        case "4": "Net"
-        default: "Export"
+        var result: [Block] = blocks.filter { !isNeeded($0) }
+        for (labels, own) in OrderedDictionary(grouping: blocks.filter(isNeeded), by: \.labels) {
+            let counts: [(end: Int, interval: Interval)] = own.flatMap(\.intervals).compactMap {
+                interval in
+                interval.start.map { ($0 + (interval.seconds ?? 0), interval) }
+            }.sorted { $0.end < $1.end }
+            var rises: [Interval] = []
+            for (old, new) in zip(counts, counts.dropFirst()) {
+                guard let from = UInt64(old.interval.value), let to = UInt64(new.interval.value),
+                    from <= to
+                else {
+                    throw .unsuitable(
+                        path: name,
+                        reason: Phrase(
+                            "the counter is lower than in line {line}",
+                            ["line": String(old.interval.line)]))
+                }
+                rises.append(
+                    Interval(
+                        line: new.interval.line, start: old.end, seconds: new.end - old.end,
+                        value: String(to - from)))
+            }
+            result.append(([labels[0], "Import", labels[2]], own[0].type, rises))
         }
+        return result
     }
 
     private static func cells(

@@ -11,6 +11,30 @@ extension TableFile {
         }
     }
 
+    /// The table of consumption, with a row for each period.
+    package func forConsumption(_ options: ReadOptions) throws(IntakeError) -> TableFile {
+        var table: TableFile = try choosingSheet(options) {
+            $0.isNoElectricity || Vocabulary.plainPlan.matches($0) || $0.has(["plan"])
+                || $0.meaningOfLabel == .generation
+        }
+        guard table.shapes.isEmpty else { return table }
+        // Each stage needs the result of the earlier ones: one table, then a time in each row.
+        table.apply(try ChannelBlocks(table.head(), of: table))
+        table.apply(DaySections(try table.head()))
+        table.apply(TimeSpellings(try table.head(), zone: options.timeZone))
+        let head: [TableRecord] = try table.head()
+        table.apply(ExportSections(head))
+        table.apply(
+            YearColumns(head), YearSections(head, sheet: table.sheet, year: options.year),
+            CalendarColumns(head))
+        return table
+    }
+
+    /// Adds the first of some shapes that exclude each other.
+    private mutating func apply(_ found: (any TableShape)?...) {
+        shapes += found.compactMap(\.self).prefix(1)
+    }
+
     /// - Parameter isDoubtful: whether a sheet's name suggests other values than those wanted.
     /// - Throws: a question if several sheets have dated values, or the only one is doubtful.
     func choosingSheet(

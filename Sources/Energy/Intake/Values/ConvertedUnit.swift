@@ -57,6 +57,12 @@ extension ColumnName {
         "megawatt": .megawatt, "terajoule": .terajoule,
     ]
 
+    private static let scales: Set<String> = [
+        "hundred", "hundreds", "thousand", "thousands", "million", "millions", "billion", "lakh",
+        "lakhs", "crore", "tsd", "tausend", "mio", "mln", "mil", "milliers", "millones", "milhares",
+        "migliaia", "duizend", "tys", "тыс", "млн", "万", "千", "천",
+    ]
+
     var statesUnit: Bool { unit != nil || convertedUnit != nil }
 
     var convertedUnit: ConvertedUnit? {
@@ -77,17 +83,52 @@ extension ColumnName {
 
     /// A multiple of a unit, which is never read: `0.1 kWh`, `thousand kWh`, `kWh x 10`.
     var scaledUnit: String? {
-        let words: Set<String> = [
-            "thousand", "thousands", "million", "millions", "tsd", "mio", "万", "千",
-        ]
-        guard unit != nil, !numbered.isEmpty || has(words) else { return nil }
+        guard statesUnit else { return nil }
+        if has(Self.scales), !folded.contains("million btu") { return text }
+        guard !numbered.isEmpty else { return nil }
         let patterns: [Regex<Substring>] = [
-            /(?i)(?:[(\['’x×*\/]|in) ?(?:0[.,]0*1|1[ ,.]?0+|000s?) ?[kmg]?wh/,
-            /(?i)(?:thousands?|millions?|tsd\.?|mio\.?|万|千) ?(?:of )?[kmg]?wh/,
-            /(?i)[kmg]?wh ?[x×*] ?[0-9][0-9.,]+/,
+            /(?i)(?:^|[(\['’x×*\/]|in) ?(?:0[.,]0*1|1[ ,.]?0+|000s?) ?[kmg]?(?:wh|j|btu)/,
+            /(?i)(?:10(?:\^[0-9]|[³⁴⁶])|1e[0-9]) ?[kmg]?(?:wh|j|btu)/,
+            /(?i)[kmg]?wh[ ()\[\]]*(?:[x×*\/] ?[0-9][0-9.,]+|['’]?000)/,
         ]
-        let match: Substring? = patterns.lazy.compactMap { text.firstMatch(of: $0)?.output }.first
+        let plain: String = text.withoutUnitExplanation
+        let match: Substring? = patterns.lazy.compactMap { plain.firstMatch(of: $0)?.output }.first
         return match.map { String($0.drop(while: "([".contains)) }
+    }
+
+    /// Whether it has two units, or an unknown word in the same brackets as its unit.
+    ///
+    /// - Parameter isLabel: whether the whole text is meant as a unit.
+    func hasUnclearUnit(isLabel: Bool) -> Bool {
+        guard statesUnit else { return false }
+        if EnergyUnit.allCases.count(where: { has([$0.rawValue]) }) > 1 || text.contains("mWh") {
+            return true
+        }
+        let plain: String = text.withoutUnitExplanation
+        let bracketed: [Substring] = plain.split(
+            omittingEmptySubsequences: false, whereSeparator: "([".contains
+        ).dropFirst().map { $0.prefix { !")]".contains($0) } }
+        let known: [Vocabulary] = [.consumption, .exchange, .grid, .purchase, .electricity, .plan]
+        return (isLabel ? [plain] : bracketed.map(String.init)).map { ColumnName([$0]) }.contains {
+            label in
+            label.statesUnit
+                && ColumnName(
+                    label.terms.filter { term in
+                        !ColumnName([term]).statesUnit && !["btu", "mm", "min"].contains(term)
+                            && !known.contains { $0.matches(term) }
+                    }
+                ).hasUnknownWords
+        }
+    }
+
+    var isPerSize: Bool {
+        folded.contains("wh")
+            && folded.contains(/wh ?(?:\/|per|pro|par) ?(?:m2|m\^2|sqm|k?wp|kwc|kw\b)/)
+    }
+
+    var isPerDay: Bool {
+        unit != nil
+            && folded.contains(/(?:wh ?\/|\b(?:per|pro|par|por)) ?(?:d|j|day|jour|tag|dia|dag)\b/)
     }
 
     /// Any stated unit but watt-hours.
@@ -104,5 +145,18 @@ extension ColumnName {
             guard !isMarked, before != "in", tokens.count > 1 else { return true }
             return Int(before) == nil && (token.count > 1 || Vocabulary.power.matches(self))
         }.map { tokens[$0] }
+    }
+}
+
+extension String {
+    /// Portfolio Manager explains each symbol: `kWh (thousand Watt-hours)`.
+    var withoutUnitExplanation: String {
+        guard utf8.count > 12, utf8.contains(UInt8(ascii: "(")),
+            ["thousand", "million", "billion", "000"].contains(where: lowercased().contains)
+        else { return self }
+        return replacing(/(?i)(kwh|kbtu) ?\((?:thousand|1,?000) (?:watt.?hours|wh|btu)\)/) { $0.1 }
+            .replacing(/(?i)mwh ?\((?:million (?:watt.?hours|wh)|thousand kwh)\)/, with: "MWh")
+            .replacing(/(?i)(?:m?mbtu ?)?\(million btu\)/, with: " MMBtu")
+            .replacing(/(?i)gj ?\(billion joules\)/, with: "GJ")
     }
 }

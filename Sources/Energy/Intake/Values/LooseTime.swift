@@ -128,6 +128,8 @@ struct LooseTime {
             let text = String(decoding: part, as: UTF8.self)
             // The T of ISO 8601, behind a date without zeros.
             if text == "T" { continue }
+            // 12,011.32 is an amount.
+            if part.count == 3, Int(text) != nil { return nil }
             if parts.isEmpty, isWeekday(text) { continue }
             parts.append((text, part.count <= 4 ? Int(text) : nil))
         }

@@ -50,7 +50,9 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
 
     /// Nil for what is no unit of energy.
     package init?(_ name: some StringProtocol) {
-        let letters: String = name.lowercased().filter { $0.isLetter }
+        let letters: String = String(name).withoutUnitExplanation.lowercased().filter {
+            $0.isLetter || $0.isNumber
+        }
         self.init(rawValue: letters.utf8.count > 3 ? Self.spelled[letters, default: ""] : letters)
     }
 

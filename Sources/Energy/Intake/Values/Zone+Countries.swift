@@ -8,16 +8,13 @@ extension Zone {
     /// The zone whose main city is nearest, among those of a country.
     ///
     /// - Parameter position: in hundredths of a degree; nil for the country's first zone.
-    package static func name(in country: String, near position: (latitude: Int, longitude: Int)?)
+    package static func name(in country: String, near position: (latitude: Int?, longitude: Int)?)
         -> String?
     {
         guard let position else { return cities[country]?.first?.name }
-        return cities[country]?.map {
-            (
-                hypot(
-                    $0.latitude - Double(position.latitude) / 100,
-                    $0.longitude - Double(position.longitude) / 100), $0.name
-            )
+        return cities[country]?.map { city in
+            let north: Double = position.latitude.map { city.latitude - Double($0) / 100 } ?? 0
+            return (hypot(north, city.longitude - Double(position.longitude) / 100), city.name)
         }.min(by: <)?.1
     }
 

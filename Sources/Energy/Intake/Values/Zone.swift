@@ -74,6 +74,21 @@ package struct Zone: Hashable, Sendable {
 }
 
 extension Zone {
+    /// The zone in a text such as `Asia/Manila (+08:00)` or `Time (UTC+3)`.
+    init?(in text: String, mayBeOffset: Bool) {
+        guard text.utf8.count <= 300,
+            text.contains("/") || mayBeOffset && text.contains(where: \.isNumber)
+        else { return nil }
+        var names: [String] = text.split { !$0.isLetter && !"/_-".contains($0) }.filter {
+            $0.contains("/") && !$0.hasPrefix("Etc/")
+        }.map(String.init)
+        if mayBeOffset, let offset = text.firstMatch(of: /(?i)(?:utc|gmt|\() ?([+−-] ?[0-9:]+)/) {
+            names.append("UTC" + offset.1.replacing("−", with: "-").replacing(" ", with: ""))
+        }
+        guard let zone = names.lazy.compactMap({ Zone($0) }).first else { return nil }
+        self = zone
+    }
+
     /// Nil unless the text is an IANA name or an offset.
     package init?(_ text: String) {
         guard let zone: Zone = try? Zone.named(text) else { return nil }

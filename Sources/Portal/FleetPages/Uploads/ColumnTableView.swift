@@ -66,7 +66,9 @@ struct ColumnTableView {
     private func reason(_ role: ColumnRole?) -> HTML {
         guard let found, let role else { return .empty }
         return switch role {
-        case .generation: "<b class=\"good\">\(tr("Certificates are issued for this column"))</b>"
+        case .generation:
+            "<b class=\"good\">\(tr("Certificates are issued for this column"))</b> "
+                + (found.unitNote.map { HTML($0) } ?? .empty)
         case .device:
             tr(
                 "Matches {count} registered device", plural: "Matches {count} registered devices",

@@ -30,7 +30,7 @@ struct ReadingOptionsView {
         guard case .choose(let answers) = problem.remedy else {
             return .notice(HTML(problem.phrase), .bad) + other
         }
-        return .notice(HTML(problem.phrase), .waiting)
+        return .notice(HTML(problem.phrase), .waiting) + .firstRows(columns?.outline.firstRows)
             + .card(tr("How should it be read?"), form(asking: answers)) + other
     }
 

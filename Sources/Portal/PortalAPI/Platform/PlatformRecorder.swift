@@ -47,9 +47,8 @@ struct PlatformRecorder {
         let hashes: [ExternalID: Digest] = records.reduce(into: [:]) {
             $0[$1.externalID] = readings[$1.line].device.hash
         }
-        let inferred: [Intake.ReadRecord] = records.filter { $0.kind == .delta }
         let (events, held): ([ReadEvent], Set<LogIndex>) = try await session.submit(
-            records, inferred: Set(inferred.map(\.place)), hashes: hashes, by: signer,
+            records, hashes: hashes, by: signer,
             channel: channel)
         for event in events {
             switch event {
@@ -108,6 +107,7 @@ struct PlatformRecorder {
                 Intake.ReadRecord(
                     line: index, externalID: label, start: start, end: reading.end,
                     nanoWattHours: reading.energy, kind: reading.kind, isKindTold: false))
+            records[records.count - 1].isStartInferred = reading.kind == .delta
         }
         try await context.store.advance(deltaStarts: firsts)
         return records

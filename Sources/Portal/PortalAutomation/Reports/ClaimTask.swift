@@ -34,14 +34,9 @@ package struct ClaimTask: ChildTask {
         steps.standardFactors = try factors.map { try FactorTable(TableFile(path: $0)) }
         try takeUploads()
         guard record.step != .plan else {
-            var options: ReadOptions = try record.choices.options()
-            options.year = record.request.year
-            let consumption: ConsumptionFile = try ConsumptionFile(
-                TableFile(path: folder.prefix + "consumption-0"), options,
-                country: record.country.flatMap { CountryCode($0) })
             let notes: [Phrase] = try await steps.define(
-                record.request, consumption,
-                zone: record.choices.timeZone == nil ? nil : options.timeZone,
+                record.request, consumption(),
+                zone: record.choices.timeZone == nil ? nil : record.choices.options().timeZone,
                 adding: record.addsSites == true, secret: secret)
             _ = try await steps.plan(contributing: record.contribute, notes: notes)
             return
@@ -53,6 +48,20 @@ package struct ClaimTask: ChildTask {
                 channel: isFromToken ? .api : .web)
         }
         _ = try await steps.report(to: folder.prefix + ClaimOperation.archive)
+    }
+
+    private func consumption() throws -> ConsumptionFile {
+        var options: ReadOptions = try claim.record.choices.options()
+        options.year = claim.record.request.year
+        let table: TableFile = try .init(path: claim.folder.prefix + "consumption-0")
+        do {
+            return try ConsumptionFile(
+                table, options, country: claim.record.country.flatMap { CountryCode($0) })
+        } catch {
+            var problem: ImportProblem = error.problem
+            problem.firstRows = try? ColumnOutline(table.forConsumption(options)).firstRows
+            throw problem
+        }
     }
 
     /// An invalid file is reported once, and does not block later steps.

@@ -98,7 +98,9 @@ package struct PartnerAnswer: Sendable {
     ) async throws -> ReadFile? {
         guard try !hasHeaderAlone() else { return nil }
         do {
-            return try await recorded.open(try TableFile(path: path), try choices.options())
+            let file: ReadFile = try await recorded.open(TableFile(path: path), choices.options())
+            _ = try await recorded.checkZone(of: file)
+            return file
         } catch let error as IntakeError {
             throw error.problem
         }

@@ -51,6 +51,7 @@ package struct ReadingsFindings: Codable, Sendable {
     /// Remarks on how the times and the file as a whole were read.
     package var timeNotes: [Phrase] = []
     package var notes: [Phrase] = []
+    package var unitNote: Phrase?
     package var evidence = GenerationEvidence()
     package var counts: [ReadForecast.Outcome: Int] = [:]
     package var refusals = RefusalSummary()
@@ -70,7 +71,7 @@ package struct ReadingsFindings: Codable, Sendable {
 extension ReadingsFindings {
     /// - Parameter export: receives the complete form of a list that the review abridges.
     init(_ upload: UploadedFile, export: ReviewExport?, _ client: NodeClient) async throws {
-        let (file, recorded) = try await upload.readings(client)
+        let (file, recorded, warning) = try await upload.readings(client)
         self.init(outline: try ColumnOutline(file))
         var reasons: [Int: String] = [:]
         var excessive: [String?: Int] = [:]
@@ -84,6 +85,7 @@ extension ReadingsFindings {
             }
         }
         describe(file)
+        if let warning { notes.append(warning.phrase) }
         counts = forecast.counts
         evidence = GenerationEvidence(forecast, outline)
         let changes = forecast.corrections.map(\.change)
@@ -182,6 +184,9 @@ extension ReadingsFindings {
         timeNotes.append(Phrase("Times without a zone are read as {zone}.", ["zone": zone.cell]))
         if let sheet = file.table.sheet {
             notes.append(Phrase("The rows come from the sheet “{name}”.", ["name": sheet.cell]))
+        }
+        if !isDerived {
+            unitNote = Phrase("The unit is {unit}.", ["unit": file.units.joined(separator: ", ")])
         }
         if isCounter {
             notes.append(Phrase("The values are a counter, so only their increase counts."))

@@ -30,11 +30,14 @@ package struct UploadedFile: Codable, Sendable {
         return try await ClientDirectory(of: account, role: role, client)
     }
 
-    func readings(_ client: NodeClient) async throws -> (ReadFile, RecordedReads) {
+    func readings(_ client: NodeClient) async throws -> (
+        ReadFile, RecordedReads, warning: ImportProblem?
+    ) {
         var recorded = RecordedReads(client: client, owner: account)
         recorded.clients = try await clients(delegating: .metering, client)
         let file = try await recorded.open(TableFile(path: path), try choices.options())
-        return (file, recorded)
+        let warning: ImportProblem? = try await recorded.checkZone(of: file)
+        return (file, recorded, warning)
     }
 }
 

@@ -60,7 +60,7 @@ private struct JobRecorder {
     }
 
     func reads(_ job: Job, _ signer: Signer) async throws {
-        var (file, recorded) = try await upload(of: job).readings(signer.client)
+        var (file, recorded, _) = try await upload(of: job).readings(signer.client)
         recorded.source = job.channel
         let plan = ReadImport.Plan(
             replaces: job.replaces, isQuiet: true, corrects: job.evidence,

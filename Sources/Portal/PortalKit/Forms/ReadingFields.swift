@@ -30,6 +30,12 @@ package struct ReadingFields {
     package func question(_ answer: ReadAnswer) -> HTML {
         var candidates = answer.candidates
         if candidates.isEmpty, answer.choice == .column { candidates = columnNames }
+        if answer.choice == .timeZone, choices.timeZone == nil, let zone = answer.value {
+            return .field(
+                .init(
+                    answer.choice.rawValue, HTML(answer.choice.label), value: zone,
+                    suggestions: [zone, "UTC"]))
+        }
         guard !candidates.isEmpty else { return field(answer.choice) }
         let chosen = choices[answer.choice]
         let type: String = answer.choice == .sheet ? "radio" : "checkbox"

@@ -54,7 +54,8 @@ struct ClaimPlanView {
                 tr("This step was interrupted. You can continue it: nothing is redeemed twice."),
                 .waiting)
         if step == .plan, let problem {
-            return notice + .card(tr("How should it be read?"), forms.reading(problem.answers))
+            return notice + .firstRows(problem.firstRows)
+                + .card(tr("How should it be read?"), forms.reading(problem.answers))
                 + forms.changes(isOpen: true)
         }
         let again: HTML =

@@ -34,8 +34,8 @@ struct PreviewReadingsCommand: AsyncParsableCommand {
         }
         var recorded = RecordedReads(client: member.client, owner: account)
         recorded.usesMemberPort = false
-        let reads = try await reading.open(file, &recorded)
-        let summary = ReadSummary(reads)
+        let summary: ReadSummary = try await reading.openChecked(file, &recorded)
+        let reads: ReadFile = summary.reads
         if let save {
             // Its length and its device are the file's own, not those of its kind.
             let own: [ReadChoice] = [.device, .interval]

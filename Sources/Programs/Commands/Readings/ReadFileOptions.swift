@@ -61,8 +61,21 @@ struct ReadFileOptions: ParsableArguments {
     /// Reads what a file is. Columns that bear the names of the owner's devices are theirs.
     func open(_ path: String, _ recorded: inout RecordedReads) async throws -> ReadFile {
         let table = try TableFile(path: path, sheet: sheet)
+        return try await explaining { try await recorded.open(table, try options()) }
+    }
+
+    /// The same for a file that is to be recorded. A warning about its zone goes to standard error.
+    func openChecked(_ path: String, _ recorded: inout RecordedReads) async throws -> ReadSummary {
+        let file: ReadFile = try await open(path, &recorded)
+        let warning: String? = try await explaining { try await recorded.checkZone(of: file) }?
+            .terminalText
+        if let warning { Output.note(warning) }
+        return ReadSummary(file, warning: warning)
+    }
+
+    private func explaining<Value>(_ body: () async throws -> Value) async throws -> Value {
         do {
-            return try await recorded.open(table, try options())
+            return try await body()
         } catch let error as IntakeError where error.isQuestion {
             // A question is a refusal: an option settles it.
             throw ClientFailure.refused("nothing was recorded: \(error.terminalText)")

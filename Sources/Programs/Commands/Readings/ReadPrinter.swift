@@ -97,7 +97,8 @@ struct ReadPrinter: RowPrinter {
             ])
     }
 
-    func summarise(_ totals: ReadTotals, of file: ReadFile, replaces: Bool) {
+    func summarise(_ totals: ReadTotals, of read: ReadSummary, replaces: Bool) {
+        let file: ReadFile = read.reads
         let held = totals.heldForReview + totals.heldForAttestors
         let waiting = totals.stillHeld.values.reduce(totals.stillUnattested) { $0 + $1.rows }
         row(
@@ -107,6 +108,7 @@ struct ReadPrinter: RowPrinter {
                 "wattHours": .unsigned(totals.wattHours), "known": .integer(Int64(totals.known)),
                 "refused": .integer(Int64(totals.refused)),
                 "blank": .integer(Int64(file.blankRows)),
+                "readAs": read.choices, "warning": read.warning.map(CanonicalJSON.string),
                 "held": held > 0 ? .integer(Int64(held)) : .none,
                 "waitingWattHours": totals.waitingWattHours > 0
                     ? .unsigned(totals.waitingWattHours) : .none,

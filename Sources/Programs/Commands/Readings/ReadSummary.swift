@@ -6,9 +6,22 @@ import Primitives
 
 /// A file of readings, summarised for the terminal.
 struct ReadSummary {
-    private let reads: ReadFile
+    let reads: ReadFile
+    let warning: String?
 
-    init(_ reads: ReadFile) { self.reads = reads }
+    init(_ reads: ReadFile, warning: String? = nil) {
+        self.reads = reads
+        self.warning = warning
+    }
+
+    /// The units, zones and kind in which the values were read.
+    var choices: CanonicalJSON {
+        [
+            "units": .array(reads.units.map(CanonicalJSON.string)),
+            "timeZones": .array(reads.zones.map(CanonicalJSON.string)),
+            "values": .string(reads.commonKind.rawValue),
+        ]
+    }
 
     /// Those that can be read and have a value.
     var rows: Int { reads.series.rows }
@@ -41,6 +54,14 @@ struct ReadSummary {
                 reads.kind == .counterOfDay
                 ? "day" : reads.kind == .counterOfMonth ? "month" : "year"
             parts.append("\(amount) in \(columns), a counter that starts again each \(period)")
+        }
+        if !reads.isDerived, rows > 0 {
+            let kind: String = reads.commonKind == .energy ? "energy" : "counted"
+            parts.append("\(kind) in " + reads.units.joined(separator: " and "))
+            parts.append(
+                reads.zones.isEmpty
+                    ? "times with their own offsets"
+                    : "times in " + reads.zones.joined(separator: " and "))
         }
         if let sheet = reads.table.sheet { parts.append("from the sheet “\(sheet)”") }
         if reads.failedRows > 0 {
@@ -101,7 +122,8 @@ struct ReadSummary {
             "values": .string(reads.kind.rawValue),
             "columns": .array(reads.energyColumns.map { .string($0) }),
             "sheet": reads.table.sheet.map { .string($0) } ?? .null,
-            "devices": .array(devices),
+            "devices": .array(devices), "readAs": choices,
+            "warning": warning.map(CanonicalJSON.string) ?? .null,
         ]
     }
 }

@@ -70,9 +70,9 @@ struct ReadingsCommand: AsyncParsableCommand {
         func run() async throws {
             let signer = try signing.signer()
             var recorded = RecordedReads(client: signer.client, owner: signer.account)
-            let reads = try await reading.open(file, &recorded)
+            let summary: ReadSummary = try await reading.openChecked(file, &recorded)
+            let reads: ReadFile = summary.reads
             if !signing.node.json, !quiet {
-                let summary = ReadSummary(reads)
                 Output.line(summary.sentence)
                 for doubt in try await summary.doubts(&recorded) { Output.line(doubt) }
             }
@@ -108,7 +108,7 @@ struct ReadingsCommand: AsyncParsableCommand {
                     to: URL(fileURLWithPath: refused), options: .atomic)
                 if !signing.node.json { sayWhatIsLeft(reasons.count, refused, reads) }
             }
-            printer.summarise(totals, of: reads, replaces: replace)
+            printer.summarise(totals, of: summary, replaces: replace)
             guard totals.refused == 0 else {
                 await noteMissingHistory(of: signer.client)
                 throw ExitCode(1)

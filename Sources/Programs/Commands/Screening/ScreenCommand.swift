@@ -59,6 +59,13 @@ struct ScreenCommand: AsyncParsableCommand {
             if csv { Output.text("device,quarter,detector,value,sentence\n") }
             for result in results { show(result, of: screened[result.device], fleet.names) }
         }
+        if !points.isEmpty {
+            let served: Int = Set(results.filter(\.hasIrradiance).map(\.device)).count
+            Output.note(
+                "The irradiance matches the place and the days of "
+                    + "\(served) of \(screened.count.counted("device"))."
+            )
+        }
         Output.note(Self.summary(of: results, devices: screened.count))
     }
 

@@ -8,7 +8,10 @@ package enum DeviceNaming {
     package static func hash(of id: ExternalID, owner: AccountID) -> Digest {
         var payload: [UInt8] = []
         payload.append(bigEndian: owner.rawValue)
-        payload += Array(id.folded.utf8)
+        // `/api` hashes names with a point, and files mean the same devices.
+        let known: ExternalID? =
+            id.text.utf8.contains(UInt8(ascii: ".")) ? ExternalID(platformName: id.text) : nil
+        payload += Array((known ?? id).folded.utf8)
         return Digest.tagged(.externalID, payload)
     }
 

@@ -177,13 +177,30 @@ package struct SentReadings: Sendable {
     /// The treatment of a value that is remembered for the same time.
     enum Conflict: String { case replace, ignore }
 
-    /// The counters of a period, and the one before it.
-    func counters(in periods: [DeviceID: ClosedRange<Timestamp>]) throws -> [DeviceID: [Counter]] {
+    /// The names are stored.
+    enum CounterTable: String {
+        case trusted = "counter"
+        case refused = "refused_counter"
+        /// The ledger's last counter, after a correction has moved its readings to other times.
+        case moved = "moved_counter"
+    }
+
+    /// The counters of a period and the 50 before it, ascending.
+    func counters(_ table: CounterTable, in periods: [DeviceID: ClosedRange<Timestamp>]) throws
+        -> [DeviceID: [Counter]]
+    {
         try access(commits: false) { db in
+            // Most fleets have no such values, and need no query for each device.
+            guard try Row.fetchOne(db, sql: "SELECT 1 FROM \(table.rawValue) LIMIT 1") != nil else {
+                return [:]
+            }
             let select: Statement = try db.cachedStatement(
                 sql: """
-                    SELECT time, value FROM counter WHERE device = ?1 AND time <= ?3 AND time >=
-                        coalesce((SELECT max(time) FROM counter WHERE device = ?1 AND time < ?2), 0)
+                    SELECT time, value FROM \(table.rawValue) WHERE device = ?1 AND time <= ?3
+                        AND time >= coalesce((SELECT time FROM \(table.rawValue)
+                            WHERE device = ?1 AND time < ?2
+                            ORDER BY time DESC LIMIT 1 OFFSET 49), 0)
+                    ORDER BY time
                     """)
             var found: [DeviceID: [Counter]] = [:]
             for (device, period) in periods {
@@ -199,19 +216,38 @@ package struct SentReadings: Sendable {
         }
     }
 
-    func remember(_ counters: [(device: DeviceID, counter: Counter)], onConflict conflict: Conflict)
+    func forget(_ table: CounterTable, in periods: [(DeviceID, ClosedRange<Timestamp>)]) throws {
+        guard !periods.isEmpty else { return }
+        try access(commits: true) { db in
+            for (device, period) in periods {
+                try db.cachedStatement(
+                    sql: "DELETE FROM \(table.rawValue) WHERE device = ? AND time BETWEEN ? AND ?"
+                )
+                .execute(arguments: [
+                    device.rawValue, period.lowerBound.rawValue, period.upperBound.rawValue,
+                ])
+            }
+        }
+    }
+
+    func remember(
+        _ counters: [(device: DeviceID, counter: Counter)], as table: CounterTable,
+        onConflict conflict: Conflict
+    )
         throws
     {
         guard !counters.isEmpty else { return }
         try access(commits: true) { db in
             let insert: Statement = try db.cachedStatement(
-                sql: "INSERT OR \(conflict.rawValue) INTO counter VALUES (?, ?, ?)")
+                sql: "INSERT OR \(conflict.rawValue) INTO \(table.rawValue) VALUES (?, ?, ?)")
             for (device, counter) in counters {
                 try insert.execute(arguments: [
                     device.rawValue, counter.time.rawValue, Int64(bitPattern: counter.wattHours),
                 ])
             }
-            for device in Set(counters.map(\.device)) { try Self.trim("counter", of: device, db) }
+            for device in Set(counters.map(\.device)) {
+                try Self.trim(table.rawValue, of: device, db)
+            }
         }
     }
 
@@ -264,6 +300,12 @@ package struct SentReadings: Sendable {
             device INTEGER NOT NULL, route TEXT NOT NULL, time INTEGER NOT NULL, key TEXT NOT NULL,
             isOpen INTEGER NOT NULL, PRIMARY KEY (device, time, route, key)) STRICT, WITHOUT ROWID;
         CREATE TABLE IF NOT EXISTS counter (
+            device INTEGER NOT NULL, time INTEGER NOT NULL, value INTEGER NOT NULL,
+            PRIMARY KEY (device, time)) STRICT, WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS moved_counter (
+            device INTEGER NOT NULL, time INTEGER NOT NULL, value INTEGER NOT NULL,
+            PRIMARY KEY (device, time)) STRICT, WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS refused_counter (
             device INTEGER NOT NULL, time INTEGER NOT NULL, value INTEGER NOT NULL,
             PRIMARY KEY (device, time)) STRICT, WITHOUT ROWID
         """

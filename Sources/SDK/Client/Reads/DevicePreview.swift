@@ -56,10 +56,12 @@ package struct DevicePreview {
                     : Phrase(
                         "{energy} kWh in a day are more than the device can generate.",
                         ["energy": energy]),
+                Phrase(
+                    "Line {line} has the most energy.", ["line": String(series.highestLine(kind))]),
                 Phrase("Is one row wrong, or the unit?"), remedy: unitRemedy)
         }
         if isUTC, kind == .energy,
-            let percent = series.nightPercent(longitude: Double(device.longitudeHundredths) / 100),
+            let percent = series.curve(kind)?.nightPercent(solarOffset: device.solarOffset),
             percent > 15
         {
             return ImportProblem(

@@ -109,6 +109,12 @@ extension RecordedReads {
     package mutating func open(
         _ table: TableFile, _ options: ReadOptions
     ) async throws -> ReadFile {
+        let file: ReadFile = try await read(table, options)
+        return try await inRecordedZone(file)
+    }
+
+    private mutating func read(_ table: TableFile, _ options: ReadOptions) async throws -> ReadFile
+    {
         var options = options
         let table = try table.opening(sheet: options.sheet)
         if var payments = try PaymentFile(table, options) {

@@ -17,6 +17,7 @@ extension ReadImport {
     ///   - take: is told of each that became final, also where another one fails.
     mutating func submit(
         apart parts: [[Intake.ReadRecord]], as action: ProtoTransactionBody.OneOf_Action,
+        _ aside: inout SetAside,
         take: (inout ReadReport, Recorded) -> Void
     ) async throws {
         var open = parts.map { (records: $0, refusals: 0) }[...]
@@ -45,7 +46,11 @@ extension ReadImport {
                     take(&report, (whole.reads, receipt))
                 case .failure(let refused as ItemRefused) where refused.index < whole.reads.count:
                     let record = whole.reads[refused.index].record
-                    let others = refuse(record, among: records, because: refused.reason)
+                    let row: RefusedRow = .init(
+                        line: record.line, device: record.externalID.text,
+                        problem: ImportProblem(refused.reason))
+                    aside.refuse(record, row, &report)
+                    let others = records.filter { $0.place != record.place && !aside.stops($0) }
                     let again = refusals < Signer.resends ? [others] : ReadImport.byDevice(others)
                     open += again.filter { !$0.isEmpty }.map { ($0, refusals + 1) }
                     refusedBytes.append(bytes[place])
@@ -55,29 +60,5 @@ extension ReadImport {
             try carryFile?.save(carries, refused: refusedBytes.compactMap(\.self))
             if let failure { throw failure }
         }
-    }
-
-    /// - Returns: the rows that are worth sending again.
-    private mutating func refuse(
-        _ record: Intake.ReadRecord, among records: [Intake.ReadRecord],
-        because reason: FailureReason
-    ) -> [Intake.ReadRecord] {
-        let blocksLater = record.kind == .aggregate && ReadImport.deadEnds.contains(reason.code)
-        var others: [Intake.ReadRecord] = []
-        for other in records {
-            let isLater =
-                other.externalID == record.externalID && other.kind == .aggregate
-                && other.end > record.end
-            guard other.place == record.place || blocksLater && isLater else {
-                others.append(other)
-                continue
-            }
-            refuse(
-                other,
-                RefusedRow(
-                    line: other.line, device: other.externalID.text, problem: ImportProblem(reason))
-            )
-        }
-        return others
     }
 }

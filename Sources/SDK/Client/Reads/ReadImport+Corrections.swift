@@ -64,7 +64,7 @@ extension ReadImport {
             corrections.add(windows: records.filter { $0.kind != .aggregate })
             if !counters.isEmpty {
                 let values = try await recorded.counters(of: reads)
-                if try await hasRules7() {
+                if try await recorded.hasRules7() {
                     corrections.add(
                         counters: counters, recorded: values, registered: device.registered)
                 } else {
@@ -93,17 +93,10 @@ extension ReadImport {
         return (found, used)
     }
 
-    private mutating func mayCorrect(_ entry: LogIndex, unasked: Bool) async throws -> Bool {
+    mutating func mayCorrect(_ entry: LogIndex, unasked: Bool) async throws -> Bool {
         if entry == plan.corrects { return !unasked }
         guard plan.replaces || unasked else { return false }
-        return try await !isEvidence(entry)
-    }
-
-    private mutating func isEvidence(_ entry: LogIndex) async throws -> Bool {
-        if let known = evidenceEntries[entry] { return known }
-        let found = try await signer.client.find(.verification(entry)) != nil
-        evidenceEntries[entry] = found
-        return found
+        return try await !recorded.isEvidence(entry)
     }
 
     /// A payment ends with the next one, so a part of the list would claim other days.
@@ -117,11 +110,6 @@ extension ReadImport {
                 + "\(missing.row.start) (entry \(missing.entry)). Send all of the "
                 + "device's payments, or withdraw that one first.")
         return false
-    }
-
-    mutating func hasRules7() async throws -> Bool {
-        if rules == nil { rules = try await signer.client.rulesInForce() }
-        return rules ?? 0 >= 7
     }
 
     /// Reports rows whose correction was not made.

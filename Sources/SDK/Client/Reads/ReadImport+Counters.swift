@@ -4,8 +4,8 @@ import Localization
 import Primitives
 import Wire
 
-/// The ledger counts from the last counter that it took. Once another reading lies behind that one,
-/// it refuses all later counters. Their steps are then recorded with a start and an end.
+/// The ledger counts from the last counter that it took. That is wrong after a jump, and impossible
+/// once another reading lies behind that counter. Later steps are then recorded as windows.
 extension ReadImport {
     typealias Counter = SentReadings.Counter
 
@@ -13,6 +13,14 @@ extension ReadImport {
     static let deadEnds: Set<RefusalCode?> = [
         .windowsOverlap, .alreadyRecorded, .windowTooLong, .windowStraddlesChange,
         .windowStraddlesHandover, .windowOutsideAssignment,
+    ]
+
+    /// Stands for a last counter of the ledger that has a wrong time. Nothing counts from it.
+    private static let movedBaseline: Counter = .init(time: Timestamp(0), wattHours: 0)
+
+    /// Refusals of a counter's value.
+    static let jumps: Set<RefusalCode?> = [
+        .counterLower, .aboveWindowLimit, .aboveDayLimit, .aboveMonthLimit, .aboveYearLimit,
     ]
 
     /// Counters that are recorded must not begin to count anew behind a change of the meter.
@@ -23,12 +31,13 @@ extension ReadImport {
         guard !counters.isEmpty else { return records }
         var matches = try await recorded.find(counters).filter(\.value.isSame)
         let opening = counters.filter { matches[$0.place]?.read?.row.start == $0.end }
-        for record in try await uncounted(among: opening) { matches[record.place] = nil }
+        for record in try await uncounted(among: opening) {
+            matches[record.place] = nil
+        }
         var ofWindows: [Intake.ReadRecord] = []
         for record in counters {
             guard let match = matches[record.place] else { continue }
             report.recognise(record, match)
-            withKnownCounter.insert(record.externalID)
             if let read = match.read, read.row.kind != .aggregate { ofWindows.append(record) }
         }
         try await remember(ofWindows, onConflict: .replace)
@@ -36,7 +45,8 @@ extension ReadImport {
     }
 
     /// Of the counters at which recorded readings start, those that bring the energy before them.
-    private func uncounted(among counters: [Intake.ReadRecord]) async throws -> [Intake.ReadRecord]
+    private func uncounted(among counters: [Intake.ReadRecord])
+        async throws -> [Intake.ReadRecord]
     {
         guard !counters.isEmpty else { return [] }
         let windows = try await recorded.windows(at: counters)
@@ -47,105 +57,192 @@ extension ReadImport {
         }
     }
 
-    /// - Parameter records: the rows that were just submitted.
-    mutating func submitBlockedCounters(among records: [Intake.ReadRecord]) async throws {
-        guard !blocked.isEmpty else { return }
-        let refusals = Dictionary(blocked.map { ($0.record.place, $0.refusal) }) { $1 }
-        var open = blocked.map(\.record)
-        blocked = []
-        let taken = records.filter {
-            $0.kind == .aggregate && refusals[$0.place] == nil
-                && report.refusalNumbers[$0.place] == nil
+    /// The counters that the ledger must not see before their neighbours are compared: those of
+    /// devices whose values fall, or whose earlier value was refused.
+    func doubtfulCounters(among records: [Intake.ReadRecord]) async throws -> [Intake.ReadRecord] {
+        let counters: [Intake.ReadRecord] = records.filter { $0.kind == .aggregate }
+        guard !counters.isEmpty else { return [] }
+        let sent: SentReadings? = try await sentReadings()
+        let refused: [DeviceID: [Counter]] =
+            try sent?.counters(.refused, in: periods(of: counters)) ?? [:]
+        let moved: [DeviceID: [Counter]] = try await movedBaselines(of: counters)
+        let suspects: [[Intake.ReadRecord]] = ReadImport.byDevice(counters).map {
+            $0.sorted { $0.end < $1.end }
+        }.filter { rows in
+            recorded.known(rows[0].externalID).flatMap { refused[$0]?.last ?? moved[$0]?.last }
+                != nil
+                || zip(rows, rows.dropFirst()).contains { $1.nanoWattHours < $0.nanoWattHours }
         }
-        var trusted = try await trustedCounters(for: open, besides: taken)
-        while !open.isEmpty {
-            let runs = ReadImport.byDevice(open).map {
-                CounterRun($0, trusted: trusted[$0[0].externalID] ?? [:])
-            }
-            for (record, from) in runs.flatMap(\.unusable) {
-                guard let refusal = from == nil ? refusals[record.place] : fall(of: record) else {
-                    continue
+        let baselines: [ExternalID: Counter] = try await baselines(of: suspects.flatMap(\.self))
+        if !plan.isDryRun {
+            try sent?.forget(
+                .refused,
+                in: baselines.compactMap { id, counter in
+                    recorded.known(id).map { ($0, Timestamp(0)...counter.time) }
+                })
+        }
+        return suspects.flatMap { rows in
+            let start: Timestamp = baselines[rows[0].externalID]?.time ?? rows[0].end
+            return rows.filter { $0.end > start }
+        }
+    }
+
+    /// Records stopped counters, as far as their predecessors are certain.
+    ///
+    /// - Parameter records: all rows of the batch.
+    /// - Returns: the counters that need another round.
+    mutating func follow(_ stopped: [SetAside.StoppedCounter], among records: [Intake.ReadRecord])
+        async throws -> [SetAside.StoppedCounter]
+    {
+        let refusals: [Intake.ReadRecord.Place: RefusedRow] = stopped.reduce(into: [:]) {
+            $0[$1.record.place] = $1.refusal
+        }
+        let histories: [ExternalID: CounterPlan.History] = try await histories(
+            for: stopped, among: records)
+        var rows: [Intake.ReadRecord] = []
+        var windows: [CounterPlan.Step] = []
+        var refused: [Intake.ReadRecord] = []
+        var undecided: [Intake.ReadRecord] = []
+        for own in ReadImport.byDevice(stopped.map(\.record)) {
+            guard let device = try await recorded.device(own[0].externalID) else { continue }
+            let history: CounterPlan.History = histories[own[0].externalID, default: .init()]
+            let counters: CounterPlan = .init(own, of: device, history)
+            undecided += counters.undecided
+            for record in counters.unanchored {
+                if history.trusted[record.end] == record.counter.wattHours {
+                    report.recognise(
+                        record,
+                        .init(isSame: true, energy: record.nanoWattHours.wattHours, read: nil))
+                } else if let row = refusals[record.place] {
+                    report.refuse(record, row)
+                } else {
+                    rows.append(record)
                 }
-                report.refuse(record, refusal)
             }
-            try await submit(steps: runs.flatMap(\.steps), trusted: &trusted)
-            open = runs.flatMap(\.undecided)
+            // While the ledger can count by itself, the next import needs no memory of this one.
+            var baseline: Counter? = history.baseline
+            for step in counters.steps {
+                let given: RefusedRow? = refusals[step.record.place]
+                if step.verdict != .counts {
+                    let applies: Bool =
+                        step.from == baseline && ReadImport.jumps.contains(given?.code)
+                    report.refuse(step.record, step.refusal(applies ? given : nil))
+                    if step.verdict != .postponed { refused.append(step.record) }
+                } else if step.from == baseline, given == nil {
+                    rows.append(step.record)
+                    baseline = step.record.counter
+                } else {
+                    rows.append(step.record.counting(from: step.from, of: device))
+                    windows.append(step)
+                }
+            }
         }
+        try await remember(refused, as: .refused, onConflict: .replace)
+        let rest: [SetAside.StoppedCounter] = try await record(rows, of: windows)
+        try await rememberOutcomes(of: windows.map(\.record))
+        return rest + undecided.map { .init(record: $0, refusal: refusals[$0.place]) }
     }
 
-    private func fall(of record: Intake.ReadRecord) -> RefusedRow {
-        var problem = ImportProblem(FailureReason(.counterLower))
-        problem.remedy = .handOver
-        return RefusedRow(line: record.line, device: record.externalID.text, problem: problem)
-    }
-
-    private mutating func submit(
-        steps: [(record: Intake.ReadRecord, from: Counter)],
-        trusted: inout [ExternalID: [Timestamp: UInt64]]
-    ) async throws {
-        var windows: [Intake.ReadRecord] = []
-        for (record, from) in steps {
-            let device = try await recorded.device(record.externalID)
-            let registered = device?.registered ?? .maximum
-            if device?.canGenerate(from: from, to: record.counter) == false {
-                spikes.insert(record.place)
+    private func rememberOutcomes(of counters: [Intake.ReadRecord]) async throws {
+        func refused(as codes: Set<RefusalCode?>) -> [Intake.ReadRecord] {
+            counters.filter {
+                codes.contains(report.refusalNumbers[$0.place].flatMap(RefusalCode.init(number:)))
             }
-            let energy = NanoWattHours(WattHours(record.counter.wattHours - from.wattHours))
-            let kind: ProtoReadKind = from.time < registered ? .history : .delta
-            windows.append(record.counting(from: from.time, energy, as: kind))
-            inferred.insert(record.place)
         }
-        try await submitWithChecks(windows)
-        var taken: [Intake.ReadRecord] = []
+        try await remember(
+            counters.filter { report.refusalNumbers[$0.place] == nil }, onConflict: .replace)
         // Their values are not in doubt, so the count continues from them.
-        var passed: [Intake.ReadRecord] = []
-        for (record, _) in steps {
-            if let number = report.refusalNumbers[record.place] {
-                guard ReadImport.deadEnds.contains(RefusalCode(number: number)),
-                    trusted[record.externalID]?[record.end] == nil,
-                    !spikes.contains(record.place)
-                else { continue }
-                passed.append(record)
-            } else {
-                taken.append(record)
-            }
-            trusted[record.externalID, default: [:]][record.end] = record.counter.wattHours
-        }
-        try await remember(taken, onConflict: .replace)
-        try await remember(passed, onConflict: .ignore)
+        try await remember(refused(as: ReadImport.deadEnds), onConflict: .ignore)
+        try await remember(refused(as: ReadImport.jumps), as: .refused, onConflict: .replace)
     }
 
-    /// The ledger's last counter of each device, and the later ones that were sent.
-    private func trustedCounters(
-        for open: [Intake.ReadRecord], besides taken: [Intake.ReadRecord]
-    ) async throws -> [ExternalID: [Timestamp: UInt64]] {
-        let baselines = try await baselines(of: open)
-        var periods: [DeviceID: ClosedRange<Timestamp>] = [:]
-        for rows in ReadImport.byDevice(open) where baselines[rows[0].externalID] != nil {
-            let times = rows.map(\.end).sorted()
-            guard let device = recorded.known(rows[0].externalID) else { continue }
-            periods[device] = times[0]...times[times.count - 1]
+    private func movedBaselines(of counters: [Intake.ReadRecord]) async throws -> [DeviceID:
+        [Counter]]
+    {
+        guard !counters.isEmpty else { return [:] }
+        return try await sentReadings()?.counters(
+            .moved, in: periods(of: counters).mapValues { _ in Timestamp(0)...Timestamp.maximum })
+            ?? [:]
+    }
+
+    /// Replaces the remembered values of counters whose readings were moved to other times.
+    func remember(moved counters: [Intake.ReadRecord], by moves: [Replacement]) async throws {
+        guard !counters.isEmpty, !plan.isDryRun, let sent = try await sentReadings() else { return }
+        let baselines: [ExternalID: Counter] = try await baselines(of: counters)
+        var periods: [(DeviceID, ClosedRange<Timestamp>)] = []
+        var stale: [(device: DeviceID, counter: Counter)] = []
+        for move in moves {
+            guard let baseline = baselines[move.records[0].externalID],
+                let first = move.old.first?.row, let last = move.old.last?.row
+            else { continue }
+            periods.append((first.device, first.start...last.end))
+            if baseline.time <= last.end { stale.append((first.device, baseline)) }
         }
-        let remembered = try await sentReadings()?.counters(in: periods) ?? [:]
-        let inFile = Dictionary(grouping: taken, by: \.externalID)
-        var trusted: [ExternalID: [Timestamp: UInt64]] = [:]
+        try sent.remember(stale, as: .moved, onConflict: .replace)
+        try sent.forget(.trusted, in: periods)
+        // Refused values have no reading, so they can lie beyond the moved ones.
+        try sent.forget(
+            .refused,
+            in: periods.map {
+                ($0, Timestamp(0)...Timestamp($1.upperBound.rawValue + Timestamp.secondsPerDay))
+            })
+        try await remember(counters, onConflict: .replace)
+    }
+
+    private func periods(of counters: [Intake.ReadRecord]) -> [DeviceID: ClosedRange<Timestamp>] {
+        counters.reduce(into: [:]) { periods, record in
+            guard let device = recorded.known(record.externalID) else { return }
+            let known: ClosedRange<Timestamp> = periods[device, default: record.end...record.end]
+            periods[device] = min(known.lowerBound, record.end)...max(known.upperBound, record.end)
+        }
+    }
+
+    private func histories(
+        for stopped: [SetAside.StoppedCounter], among records: [Intake.ReadRecord]
+    ) async throws -> [ExternalID: CounterPlan.History] {
+        let open: [Intake.ReadRecord] = stopped.map(\.record)
+        let places: Set<Intake.ReadRecord.Place> = .init(open.map(\.place))
+        let taken: [ExternalID: [Intake.ReadRecord]] = Dictionary(
+            grouping: records.filter {
+                $0.kind == .aggregate && !places.contains($0.place)
+                    && report.refusalNumbers[$0.place] == nil
+            }, by: \.externalID)
+        let baselines: [ExternalID: Counter] = try await baselines(of: open)
+        let periods: [DeviceID: ClosedRange<Timestamp>] = periods(of: open)
+        let sent: SentReadings? = try await sentReadings()
+        let trusted: [DeviceID: [Counter]] = try sent?.counters(.trusted, in: periods) ?? [:]
+        let refused: [DeviceID: [Counter]] = try sent?.counters(.refused, in: periods) ?? [:]
+        let readings: [DeviceID: [RecordedReads.Read]] = try await recorded.around(
+            open, margin: 4 * Timestamp.secondsPerDay)
+        var histories: [ExternalID: CounterPlan.History] = [:]
         for id in Set(open.map(\.externalID)) {
-            let earlier = recorded.known(id).flatMap { remembered[$0] } ?? []
-            let counters = earlier + inFile[id, default: []].map(\.counter)
-            // Older values may be those of another meter.
-            let start = baselines[id]?.time ?? Timestamp(0)
-            for counter in counters.filter({ $0.time > start }) + [baselines[id]].compactMap(\.self)
-            {
-                trusted[id, default: [:]][counter.time] = counter.wattHours
+            // Values before the baseline, or without one, may be those of another meter.
+            guard let device = recorded.known(id), baselines[id] != nil || plan.isDryRun else {
+                continue
             }
+            var history: CounterPlan.History = .init(baseline: baselines[id])
+            var counters: [Counter] = taken[id, default: []].map(\.counter)
+            if let baseline = history.baseline {
+                counters = (trusted[device, default: []] + counters).filter {
+                    $0.time > baseline.time
+                }
+                if baseline != Self.movedBaseline { counters.append(baseline) }
+            }
+            for counter in counters { history.trusted[counter.time] = counter.wattHours }
+            for counter in refused[device, default: []] {
+                history.refused[counter.time] = counter.wattHours
+            }
+            for read in readings[device, default: []] { history.readings[read.row.end] = read }
+            histories[id] = history
         }
-        return trusted
+        return histories
     }
 
     /// The counter that the ledger counts from. It names the time when it refuses an earlier one,
     /// and the value when it refuses a later 0.
     private func baselines(of counters: [Intake.ReadRecord]) async throws -> [ExternalID: Counter] {
         var found: [ExternalID: Counter] = [:]
+        let moved: [DeviceID: [Counter]] = try await movedBaselines(of: counters)
         let latest = ReadImport.byDevice(counters).compactMap { $0.max { $0.end < $1.end } }
         for batch in latest.batched(upTo: LedgerLimits.readsPerTransaction / 2) {
             let probes = try rows(whole(batch).reads).flatMap { row in
@@ -166,20 +263,26 @@ extension ReadImport {
             }
             for id in batch.map(\.externalID) {
                 guard let device = recorded.known(id), let time = times[device] else { continue }
-                found[id] = Counter(time: Timestamp(time), wattHours: values[device] ?? 0)
+                let last: Counter = .init(time: Timestamp(time), wattHours: values[device] ?? 0)
+                found[id] =
+                    moved[device]?.map(\.time).contains(last.time) == true
+                    ? Self.movedBaseline : last
             }
         }
         return found
     }
 
-    private func remember(_ records: [Intake.ReadRecord], onConflict: SentReadings.Conflict)
+    func remember(
+        _ records: [Intake.ReadRecord], as table: SentReadings.CounterTable = .trusted,
+        onConflict: SentReadings.Conflict
+    )
         async throws
     {
         guard !records.isEmpty, !plan.isDryRun else { return }
         let counters = records.compactMap { record in
             recorded.known(record.externalID).map { (device: $0, counter: record.counter) }
         }
-        try await sentReadings()?.remember(counters, onConflict: onConflict)
+        try await sentReadings()?.remember(counters, as: table, onConflict: onConflict)
     }
 
     /// The next step must count from a corrected value, or it would repeat the difference.
@@ -191,19 +294,6 @@ extension ReadImport {
             )
         }
         guard !counters.isEmpty else { return }
-        try await sentReadings()?.remember(counters, onConflict: .replace)
-    }
-}
-
-extension ResolvedDevice {
-    /// False for a spike, from which no later counter could rise. The ledger does not look at the
-    /// energy of a step that overlaps other readings.
-    fileprivate func canGenerate(from first: SentReadings.Counter, to last: SentReadings.Counter)
-        -> Bool
-    {
-        // An earlier revision may have had a higher capacity.
-        guard first.time >= effective else { return true }
-        let seconds = UInt128(last.time.rawValue - first.time.rawValue)
-        return UInt128(last.wattHours - first.wattHours) * 3_600 <= UInt128(capacityWatts) * seconds
+        try await sentReadings()?.remember(counters, as: .trusted, onConflict: .replace)
     }
 }

@@ -61,7 +61,6 @@ extension ReadImport {
             if start < device.registered {
                 report.refuse(record, RefusedRow(record, .startMissing))
             } else {
-                inferred.insert(record.place)
                 result.append(record.counting(from: start, record.nanoWattHours, as: .delta))
             }
         }
@@ -100,9 +99,7 @@ extension ReadImport {
 
     /// Reports the rows whose inferred periods have other readings: as known if those say the same,
     /// and otherwise with the time that is still free.
-    mutating func reportOverlaps() async throws {
-        let records = overlapped
-        overlapped = []
+    mutating func reportOverlaps(_ records: [Intake.ReadRecord]) async throws {
         guard !records.isEmpty else { return }
         let around = try await recorded.around(records)
         for rows in ReadImport.byDevice(records) {
@@ -124,15 +121,6 @@ extension ReadImport {
         let energy = WattHours(reads.reduce(0) { $0 + $1.row.energy.rawValue })
         if covered == RangeSet(period), record.mayCount(as: energy) {
             return report.recognise(record, .init(isSame: true, energy: energy, read: reads.last))
-        }
-        guard !spikes.contains(record.place) else {
-            var problem = ImportProblem(
-                Phrase(
-                    "This counter has risen by more than the device can generate since {start}.",
-                    ["start": period.lowerBound]),
-                Phrase("The next reading does not count from it."))
-            problem.number = Int(RefusalCode.windowsOverlap.rawValue)
-            return report.refuse(record, problem)
         }
         let wayOut = RangeSet(period).subtracting(covered).ranges.first.map { free in
             Phrase(
@@ -162,6 +150,7 @@ extension Intake.ReadRecord {
             line: line, externalID: externalID, start: start, end: end, nanoWattHours: energy,
             kind: kind)
         record.slot = slot
+        record.isStartInferred = true
         return record
     }
 }

@@ -20,7 +20,7 @@ extension ReadImport {
         var action = ProtoSubmitEvidence()
         action.corrects = entry.rawValue
         action.corrected = ProtoReadColumns(evidence.recorded)
-        let rules7 = try await hasRules7()
+        let rules7 = try await recorded.hasRules7()
         guard rules7, !evidence.awaitsFirstIssueAsCorrection else {
             if rules7 { action.counters = replacements.counters }
             return try await correctWhole(evidence, replacements, action, asCounters: !rules7)

@@ -55,7 +55,9 @@ extension ReadImport {
     /// them was left out. It is not recorded, since a new meter may also read higher.
     /// The same happens where a corrected counter's reading was withdrawn, and the counter stayed.
     /// Counters that are all new, of a device that kept its meter, count from each other.
-    mutating func noteUncountedEnergy(in records: [Intake.ReadRecord]) async throws {
+    mutating func noteUncountedEnergy(
+        in records: [Intake.ReadRecord], withKnownCounter: Set<ExternalID>
+    ) async throws {
         var devices: [[Intake.ReadRecord]] = []
         for rows in ReadImport.byDevice(records.filter { $0.kind == .aggregate }) {
             guard rows.count > 1 else { continue }

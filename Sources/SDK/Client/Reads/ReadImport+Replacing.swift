@@ -59,7 +59,7 @@ extension ReadImport {
                 } else if !held.isEmpty, devices.count > 1 {
                     // A reviewer judges each device's readings in an entry of their own.
                     open += devices.sorted { $0.key > $1.key }.map(\.value)
-                } else if try await hasRules7() {
+                } else if try await recorded.hasRules7() {
                     try await submit(part, replacing: replaced, mayBeHeld: !held.isEmpty)
                 } else {
                     freed += try await withdraw(part, replaced, sources)
@@ -135,7 +135,7 @@ extension ReadImport {
             return .rows(held + wrong)
         } catch ClientFailure.refused(let reason) {
             // A node of 0.6.0 does not know the member, and cannot check the rows beforehand.
-            if reason.status == 400, try await !hasRules7() { return .rows([]) }
+            if reason.status == 400, try await !recorded.hasRules7() { return .rows([]) }
             return .refused(
                 ReadImport.notWithdrawn(reason),
                 isTooLarge: reason.status == 413

@@ -10,33 +10,35 @@ extension ReadImport {
     static let evidenceRows = 3_000
 
     /// A row of an attested device: known, at odds with what is recorded, or new evidence.
-    mutating func takeAttested(_ record: Intake.ReadRecord, _ match: RecordedReads.Match?) {
-        guard let match else { return evidence.append(record) }
+    mutating func takeAttested(
+        _ record: Intake.ReadRecord, _ match: RecordedReads.Match?, _ aside: inout SetAside
+    ) {
+        guard let match else { return aside.evidence.append(record) }
         if match.isSame {
             report.recognise(record, match)
-            hasKnownEvidence = true
+            report.hasKnownEvidence = true
         } else if let read = match.read, record.kind != .aggregate {
             report.refuse(record, RefusedRow(record, insteadOfEvidence: read))
         } else {
-            evidence.append(record)
+            aside.evidence.append(record)
         }
     }
 
     /// More than the sun explains: each device in an entry of its own, so that each is judged
     /// alone.
-    mutating func submitExceptional() async throws {
+    mutating func submitExceptional(_ aside: inout SetAside) async throws {
         // A month is judged as a whole: with its other days recorded, it may be none any more.
-        let again = exceptional
-        exceptional = []
-        try await submit(again)
-        let devices = ReadImport.byDevice(exceptional)
-        exceptional = []
+        let again = aside.exceptional
+        aside.exceptional = []
+        try await submitOrdinary(again, &aside)
+        let devices = ReadImport.byDevice(aside.exceptional)
+        aside.exceptional = []
         var action = ProtoSubmitReads()
         action.deferMint = true
         var passed: [Recorded] = []
         var failure: (any Error)?
         do {
-            try await submit(apart: devices, as: .submitReads(action)) { report, recorded in
+            try await submit(apart: devices, as: .submitReads(action), &aside) { report, recorded in
                 if recorded.receipt.events.first(V1.EvidenceReviewed.self) != nil {
                     report.hold(recorded.reads, recorded.receipt, for: .review)
                 } else {
@@ -58,12 +60,12 @@ extension ReadImport {
 
     /// A dry run leaves out the rows that need a review, but once held they count towards the
     /// ceilings. So they are tried again in the order in which they would be recorded.
-    mutating func previewExceptional() async throws {
-        let reads = whole(exceptional).reads
-        exceptional = []
+    mutating func previewExceptional(_ aside: inout SetAside) async throws {
+        let reads = whole(aside.exceptional).reads
+        aside.exceptional = []
         guard !reads.isEmpty else { return }
         let devices = Set(reads.map(\.record.externalID))
-        let earlier = whole(permitted.filter { devices.contains($0.externalID) }).reads
+        let earlier = whole(aside.permitted.filter { devices.contains($0.externalID) }).reads
         let all = try rows(earlier + reads)
         let (client, account) = (signer.client, signer.account)
         let ordinary = try await client.refusedRows(all, account: account)
@@ -71,8 +73,9 @@ extension ReadImport {
         let refusals = Dictionary(ordinary.map { ($0.row, $0) }) { $1 }
         let final = Dictionary(deferred.map { ($0.row, $0) }) { $1 }
         for (index, read) in zip(earlier.count..., reads) {
+            guard !aside.stops(read.record) else { continue }
             if let refusal = refusals[index] {
-                refuse(read.record, RefusedRow(read.record, final[index] ?? refusal))
+                aside.refuse(read.record, RefusedRow(read.record, final[index] ?? refusal), &report)
             } else {
                 report.permit([read])
             }
@@ -85,35 +88,38 @@ extension ReadImport {
         let (client, account) = (signer.client, signer.account)
         let held = try await pendingEntries.entries(of: account, awaiting: .review, client)
         let open =
-            hasKnownEvidence
+            report.hasKnownEvidence
             ? try await pendingEntries.entries(of: account, awaiting: .attestors, client) : []
-        hasKnownEvidence = false
+        report.hasKnownEvidence = false
         report.countKnown(waitingIn: held, unattestedIn: open)
     }
 
     /// Attestors compare each device's readings with their own.
-    mutating func submitEvidence() async throws {
-        defer { evidence = [] }
+    mutating func submitEvidence(_ aside: inout SetAside) async throws {
         if plan.isDryRun {
-            return report.permit(whole(evidence).reads, as: .acceptableForAttestors)
+            return report.permit(whole(aside.evidence).reads, as: .acceptableForAttestors)
         }
-        var devices = ReadImport.byDevice(evidence)
+        var devices = ReadImport.byDevice(aside.evidence)
         // A device's next part goes on from the fraction that the one before has left.
         while !devices.isEmpty {
             let parts = devices.map { Array($0.prefix(ReadImport.evidenceRows)) }
             try await submit(
-                apart: plan.groupsEvidence ? grouped(parts) : parts,
-                as: .submitEvidence(ProtoSubmitEvidence())
+                apart: plan.groupsEvidence ? grouped(parts, by: aside.assignments) : parts,
+                as: .submitEvidence(ProtoSubmitEvidence()), &aside
             ) {
                 $0.hold($1.reads, $1.receipt, for: .attestors)
             }
-            devices = devices.map { Array($0.dropFirst(ReadImport.evidenceRows)) }
-                .filter { !$0.isEmpty }
+            devices = devices.map {
+                $0.dropFirst(ReadImport.evidenceRows).filter { !aside.stops($0) }
+            }
+            .filter { !$0.isEmpty }
         }
     }
 
     /// Joins the rows of devices that are in the same project, as far as an entry takes them.
-    private func grouped(_ devices: [[Intake.ReadRecord]]) -> [[Intake.ReadRecord]] {
+    private func grouped(_ devices: [[Intake.ReadRecord]], by assignments: [ExternalID: String])
+        -> [[Intake.ReadRecord]]
+    {
         var groups: [[Intake.ReadRecord]] = []
         var latest: [String?: Int] = [:]
         for rows in devices {

@@ -57,35 +57,10 @@ package struct ReadImport: Sendable {
     package var confirm: (@Sendable (String) throws -> Void)?
     var report: ReadReport
     let pendingEntries = PendingEntries()
-    /// Readings above the expected generation.
-    var exceptional: [Intake.ReadRecord] = []
-    /// Records of devices that an attested project has.
-    var evidence: [Intake.ReadRecord] = []
-    /// For each attested device, the dry run's sentence that names its project and start date.
-    /// Devices with equal sentences can share an entry.
-    var assignments: [ExternalID: String] = [:]
-    /// Whether rows of this batch were recorded as evidence before.
-    var hasKnownEvidence = false
     /// Rows that replace only a part of a reading's time; the next batch may have the rest.
     var waiting: [AccountID: [Intake.ReadRecord]] = [:]
-    /// Whether entries are attested evidence, as far as corrections have asked.
-    var evidenceEntries: [LogIndex: Bool] = [:]
-    /// The number of the rules in force, once a correction has asked for it.
-    var rules: UInt64?
-    /// Devices of which this batch repeats a recorded counter.
-    var withKnownCounter: Set<ExternalID> = []
-    /// Rows whose start is not the sender's own statement.
-    var inferred: Set<Intake.ReadRecord.Place> = []
-    /// Those of them that overlap other readings, and are not reported yet.
-    var overlapped: [Intake.ReadRecord] = []
-    /// Counters that rise faster than their device can generate. No later one counts from them.
-    var spikes: Set<Intake.ReadRecord.Place> = []
-    /// Counters that the ledger cannot count from its last one.
-    var blocked: [(record: Intake.ReadRecord, refusal: RefusedRow)] = []
-    /// The rows that a dry run has accepted, which use up a part of their months' ceilings.
-    var permitted: [Intake.ReadRecord] = []
-    /// Rows of this batch that have tried to replace a reading of 0 Wh.
-    private var replaced: Set<Intake.ReadRecord.Place> = []
+    /// The shift of each device's last row, which the next batch may continue.
+    var shifts: [ExternalID: Int] = [:]
 
     /// Waits for another import that uses the same carry file.
     ///
@@ -127,7 +102,6 @@ package struct ReadImport: Sendable {
     var entriesUnderReview: [AccountID: Set<LogIndex>] = [:]
 
     mutating func submit(_ items: [ReadRows.Item]) async throws {
-        (replaced, withKnownCounter, assignments) = ([], [], [:])
         recorded.forgetDevices(exceptOf: Array(waiting.values.joined()))
         let known = try await ofKnownDevices(items)
         for (owner, records) in byOwner(known) {
@@ -140,6 +114,7 @@ package struct ReadImport: Sendable {
         for owner in waiting.keys.sorted() { try await submit([], of: owner, isLast: true) }
     }
 
+    /// The stages of a batch. Each reports the rows that it settles, and passes the others on.
     private mutating func submit(_ records: [Intake.ReadRecord], of owner: AccountID, isLast: Bool)
         async throws
     {
@@ -147,43 +122,61 @@ package struct ReadImport: Sendable {
         let earlier = report.entriesUnderReview.count
         let ends = deltaEnds(in: records)
         let (distinct, repeated) = ReadImport.apart(try await withStarts(records, ends))
-        try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
-        // Recorded by now, unless they were refused.
-        try await submitAll(repeated)
+        let unshifted: [Intake.ReadRecord] = try await withoutShifted(distinct)
+        try await submitAll(try await withoutCorrections(unshifted, isLast: isLast))
+        try await submitRepeats(repeated, of: distinct, unshifted: unshifted)
         try await settle(ends)
-        inferred = []
-        spikes = []
         try await countKnownThatWait()
         entriesUnderReview[owner, default: []].formUnion(
             report.entriesUnderReview.dropFirst(earlier))
     }
 
-    /// Includes the rows that need a review or attestation.
+    /// Records rows, and follows the counters that the ledger cannot count by itself.
     mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
-        permitted = []
-        try await submitWithChecks(try await withoutKnownCounters(records))
-        try await submitBlockedCounters(among: records)
-        try await noteUncountedEnergy(in: records)
+        var rows: [Intake.ReadRecord] = try await withoutKnownCounters(records)
+        var known: Set<Intake.ReadRecord> = .init(records.filter { $0.kind == .aggregate })
+        if !known.isEmpty { known.subtract(rows) }
+        let doubtful: [Intake.ReadRecord] = try await doubtfulCounters(among: rows)
+        rows.removeAll(where: Set(doubtful).contains)
+        var stopped: [SetAside.StoppedCounter] =
+            try await record(rows) + doubtful.map { .init(record: $0) }
+        while !stopped.isEmpty { stopped = try await follow(stopped, among: records) }
+        try await noteUncountedEnergy(in: records, withKnownCounter: Set(known.map(\.externalID)))
     }
 
-    mutating func submitWithChecks(_ records: [Intake.ReadRecord]) async throws {
-        try await submit(records)
-        if plan.isDryRun { try await previewExceptional() } else { try await submitExceptional() }
-        try await submitEvidence()
-        try await reportOverlaps()
+    /// Submits ordinary rows, then those for a review, and then those for attestors.
+    ///
+    /// - Parameter steps: the counters that some of the rows stand for.
+    /// - Returns: the counters that are neither recorded nor reported.
+    mutating func record(_ records: [Intake.ReadRecord], of steps: [CounterPlan.Step] = [])
+        async throws -> [SetAside.StoppedCounter]
+    {
+        var aside: SetAside = .init()
+        for step in steps { aside.steps[step.record.place] = step }
+        try await submitOrdinary(records, &aside)
+        if plan.isDryRun {
+            try await previewExceptional(&aside)
+        } else {
+            try await submitExceptional(&aside)
+        }
+        try await submitEvidence(&aside)
+        try await reportOverlaps(aside.overlapped)
+        return aside.counters
     }
 
-    mutating func submit(_ records: [Intake.ReadRecord]) async throws {
+    mutating func submitOrdinary(_ records: [Intake.ReadRecord], _ aside: inout SetAside)
+        async throws
+    {
         guard !records.isEmpty else { return }
         var records = records
         let signer = signer
         for _ in 0..<ReadImport.tries {
             try await settleFractions(of: records)
-            records = try await withoutMisplacedStarts(try await withoutRefused(records))
+            records = try await withoutMisplacedStarts(try await withoutRefused(records, &aside))
             if records.isEmpty { return }
             let (whole, carries) = whole(records)
             if plan.isDryRun {
-                permitted += records
+                aside.permitted += records
                 return report.permit(whole)
             }
             var action = ProtoSubmitReads()
@@ -235,22 +228,9 @@ package struct ReadImport: Sendable {
 
     // MARK: Rows that can be accepted
 
-    /// Reports a refused row, unless its period was inferred and needs a closer look.
-    mutating func refuse(_ record: Intake.ReadRecord, _ row: RefusedRow) {
-        if row.recordedWattHours != nil {
-            report.refuse(record, row)
-        } else if record.kind == .aggregate, ReadImport.deadEnds.contains(row.code) {
-            blocked.append((record, row))
-        } else if inferred.contains(record.place), row.code == .windowsOverlap {
-            overlapped.append(record)
-        } else {
-            report.refuse(record, row)
-        }
-    }
-
     /// The records that the ledger would accept now; the others are reported.
     private mutating func withoutRefused(
-        _ records: [Intake.ReadRecord]
+        _ records: [Intake.ReadRecord], _ aside: inout SetAside
     ) async throws -> [Intake.ReadRecord] {
         var records = records
         while !records.isEmpty {
@@ -272,34 +252,38 @@ package struct ReadImport: Sendable {
             let matches = try await recorded.find(repeated + attested)
             let empty = repeated.filter { record in
                 guard let match = matches[record.place], !match.isSame else { return false }
-                return match.read?.row.energy == .zero && replaced.insert(record.place).inserted
+                return match.read?.row.energy == .zero
+                    && aside.replacingEmpty.insert(record.place).inserted
             }
             let (done, freed) = try await replaceEmpty(by: empty)
             let windows = try await recorded.windows(
                 at: repeated.filter { $0.kind == .aggregate && matches[$0.place]?.isSame != true })
             let watched = Set(attested.map(\.externalID))
             for (record, refusal) in refused
-            where !freed.contains(record.place) && !done.contains(record.place) {
+            where !freed.contains(record.place) && !done.contains(record.place)
+                && !aside.stops(record)
+            {
                 let match = matches[record.place]
                 if refusal.refusalCode == .deviceAssigned {
-                    assignments[record.externalID] = refusal.detail
-                    takeAttested(record, match)
+                    aside.assignments[record.externalID] = refusal.detail
+                    takeAttested(record, match, &aside)
                 } else if let match, match.isSame {
                     report.recognise(record, match)
                 } else if refusal.refusalCode == .aboveExpected {
-                    exceptional.append(record)
+                    aside.exceptional.append(record)
                 } else if refusal.refusalCode == .startMissing, watched.contains(record.externalID)
                 {
                     // It goes on from a row that only evidence can bring.
-                    evidence.append(record)
+                    aside.evidence.append(record)
                 } else {
-                    refuse(
+                    aside.refuse(
                         record,
-                        RefusedRow(record, refusal, insteadOf: match, at: windows[record.place]))
+                        RefusedRow(record, refusal, insteadOf: match, at: windows[record.place]),
+                        &report)
                 }
             }
             let places = Set(refused.map(\.record.place)).subtracting(freed)
-            records.removeAll { places.contains($0.place) }
+            records.removeAll { places.contains($0.place) || aside.stops($0) }
         }
         return records
     }

@@ -6,6 +6,8 @@ import Primitives
 struct ReadReport {
     private let isQuiet: Bool
     private var totals = ReadTotals()
+    /// Whether rows of the batch were recorded for attestors before.
+    var hasKnownEvidence: Bool = false
     /// The events that are not about a single row.
     private var events: [ReadEvent] = []
     private var rows: [(line: Int, event: ReadEvent)] = []

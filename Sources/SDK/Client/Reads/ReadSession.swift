@@ -19,10 +19,9 @@ package struct ReadSession: Sendable {
 
     /// - Parameters:
     ///   - records: at most as many as a transaction takes.
-    ///   - inferred: the records whose start the caller has inferred.
     ///   - hashes: the ledger's hash for each id in the records, which may then be any label.
     package mutating func submit(
-        _ records: [ReadRecord], inferred: Set<ReadRecord.Place>, hashes: [ExternalID: Digest],
+        _ records: [ReadRecord], hashes: [ExternalID: Digest],
         by current: Signer, channel: ProtoChannel
     ) async throws -> (events: [ReadEvent], entriesUnderReview: Set<LogIndex>) {
         if current.keys.map(\.publicKey) != signer.keys.map(\.publicKey) {
@@ -34,7 +33,6 @@ package struct ReadSession: Sendable {
             signer, recorded: recorded, plan: ReadImport.Plan(), carries: nil)
         importer.carryFile = carryFile
         importer.sentPath = { [path = signer.carryPath] _ in path }
-        importer.inferred = inferred
         return try await importer.recordOneBatch(records)
     }
 

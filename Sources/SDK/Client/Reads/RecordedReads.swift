@@ -38,6 +38,8 @@ package struct RecordedReads: Sendable {
     private var devices: [ExternalID: ResolvedDevice?] = [:]
     private var meters = ForgottenMeters()
     private var entries: [LogIndex: [ReadRow]] = [:]
+    private var evidenceEntries: [LogIndex: Bool] = [:]
+    private var rules: UInt64?
     /// The batch's counters of devices that it corrects: see ``corrected(_:_:among:)``.
     private var fileCounters: [DeviceID: [Timestamp: UInt64]] = [:]
     /// When each device was paid for; nil where the energy was measured.
@@ -220,11 +222,20 @@ package struct RecordedReads: Sendable {
     }
 
     /// For each device the readings from its first to its last record, and those that touch them.
-    func around(_ records: [Intake.ReadRecord]) async throws -> [DeviceID: [Read]] {
+    ///
+    /// - Parameter margin: further seconds on both sides.
+    func around(_ records: [Intake.ReadRecord], margin: UInt64 = 0) async throws -> [DeviceID:
+        [Read]]
+    {
         try await reads(
             touching: byDevice(records).compactMap { device, records in
                 let times = records.flatMap { [$0.start ?? $0.end, $0.end] }.sorted()
-                return times.last.map { DevicePeriod(device, from: times[0], to: $0) }
+                guard let first = times.first?.rawValue, let last = times.last?.rawValue else {
+                    return nil
+                }
+                return DevicePeriod(
+                    device, from: Timestamp(first - min(first, margin)),
+                    to: min(.maximum, Timestamp(last + margin)))
             })
     }
 
@@ -323,6 +334,21 @@ package struct RecordedReads: Sendable {
             }
         }
         return matches
+    }
+
+    /// Whether an entry's readings are for attestors.
+    mutating func isEvidence(_ entry: LogIndex) async throws -> Bool {
+        if let known = evidenceEntries[entry] { return known }
+        let found: Bool = try await client.find(.verification(entry)) != nil
+        evidenceEntries[entry] = found
+        return found
+    }
+
+    mutating func hasRules7() async throws -> Bool {
+        if let rules { return rules >= 7 }
+        let found: UInt64 = try await client.rulesInForce()
+        rules = found
+        return found >= 7
     }
 
     /// The row of a read as it was submitted.

@@ -86,6 +86,8 @@ extension RefusedRow {
         problem.remedy = .correct(entry: read.entry.rawValue)
     }
 
+    mutating func add(_ sentence: Phrase) { problem.sentences.append(sentence) }
+
     private mutating func note(recorded energy: WattHours, in entry: LogIndex?) {
         recordedWattHours = energy.rawValue
         problem.sentences.append(

@@ -15,6 +15,9 @@ package struct ResolvedDevice: Equatable, Sendable {
     let meterClaimedUntil: Timestamp?
     /// The number of its project page; 0 if none is known.
     var page: UInt64 = 0
+
+    /// The seconds by which its mean solar time is ahead of UTC.
+    var solarOffset: Int { longitudeHundredths * 240 / 100 }
 }
 
 extension ResolvedDevice {

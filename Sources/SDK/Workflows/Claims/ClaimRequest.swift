@@ -64,8 +64,8 @@ package struct ClaimRequest: Codable, Sendable {
             let local: Range<Int> = try localPeriod(of: rows, in: zone)
             var site: ConsumptionSite = ConsumptionSite(
                 name: source.name, country: "\(source.country)", period: local,
-                rows: rows.alignedToMonths(of: period, offset: period.lowerBound - local.lowerBound)
-            )
+                rows: rows)
+            site.monthShifts = monthShifts(of: source, from: local.lowerBound, in: zone)
             (site.average, site.residual) = (
                 source.average.map(Int.init), source.residual.map(Int.init)
             )
@@ -99,6 +99,34 @@ package struct ClaimRequest: Codable, Sendable {
             """,
             ["amount": outside.asKilowattHours])
         return (claim, file.notes + (outside > 0 ? [cut] : []))
+    }
+
+    /// Without a zone, the midnights of the site's rows show its summer time.
+    private func monthShifts(of site: ConsumptionFile.Site, from start: Int, in zone: Zone?)
+        -> [Int]?
+    {
+        let first: CivilMonth = .init(period.lowerBound.timestamp)
+        let last: CivilMonth = .init((period.upperBound - 1).timestamp)
+        let long: [ConsumptionFile.Row] = site.rows.filter {
+            $0.end.rawValue - $0.start.rawValue >= Seconds.day / 2
+        }
+        let midnights: Set<Int> = site.midnights.union(
+            long.flatMap { [Int($0.start.rawValue), Int($0.end.rawValue)] })
+        let shifts: [Int] = (first.ordinal...last.ordinal).dropFirst().map(CivilMonth.init).map {
+            month in
+            let fixed: Int = Int(month.start.rawValue) - period.lowerBound + start
+            if let shift = [0, -3_600, 3_600, -1_800, 1_800].first(where: {
+                midnights.contains(fixed + $0)
+            }) {
+                return shift
+            }
+            guard let zone = site.zone ?? zone else { return 0 }
+            let starts: [Int] = [period.lowerBound.timestamp, month.start].map {
+                Int(LocalDay(CivilDay($0)).start(in: zone).rawValue) - Int($0.rawValue)
+            }
+            return abs(starts[1] - starts[0]) <= 2 * Seconds.hour ? starts[1] - starts[0] : 0
+        }
+        return shifts.allSatisfy { $0 == 0 } ? nil : shifts
     }
 
     private func localPeriod(of rows: [ConsumptionSite.Row], in zone: Zone?) throws -> Range<Int> {

@@ -107,13 +107,15 @@ export function demandOf(market, sites) {
 /** @type {(claim: Claim, market: Market) => Market["months"]} */
 function monthsOf(claim, market) {
   const months = [];
+  const { monthShifts = [] } = market.sites.find((site) => site.start === market.start);
   const date = new Date(claim.start * 1000);
   while (date.getTime() / 1000 < claim.end) {
     const month = date.toISOString().slice(0, 7);
     const next = date.setUTCMonth(date.getUTCMonth() + 1, 1) / 1000;
+    const shift = monthShifts[months.length] ?? 0;
     months.push({
       month, start: months.at(-1)?.end ?? market.start,
-      end: next < claim.end ? Math.min(next - market.offset, market.end) : market.end,
+      end: next < claim.end ? Math.min(next - market.offset + shift, market.end) : market.end,
     });
   }
   return months;

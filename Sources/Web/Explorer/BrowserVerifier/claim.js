@@ -8,7 +8,8 @@ import { canonical, parseJSON } from "./strict-json.js";
  * @typedef {{start: number, end: number}} Interval
  * @typedef {{start: number, seconds: number, wattHours: number[], other?: number[]}} Run
  * @typedef {{average?: number, residual?: number}} Factors
- * @typedef {Interval & Factors & {name: string, country: string, runs: Run[]}} Site
+ * @typedef {Interval & Factors & {name: string, country: string, runs: Run[],
+ *   monthShifts?: number[]}} Site
  * @typedef {{name: string, markets: string[][], maxPlantYears?: number, daysBefore: number,
  *   daysAfter: number, offGrid: boolean, derived: boolean, unregistered: boolean,
  *   minGrade?: string}} Policy
@@ -85,6 +86,7 @@ const CLAIM_SHAPE = objectShape({
   sites: listShape(objectShape({
     name: NAME_SHAPE, country: COUNTRY_SHAPE, start: integerShape(0), end: integerShape(0),
     ...FACTOR_SHAPES,
+    monthShifts: optional(listShape(integerShape(-2 * HOUR_SECONDS, 2 * HOUR_SECONDS), 1, 19)),
     runs: listShape(objectShape({
       start: integerShape(0), seconds: integerShape(1), wattHours: listShape(integerShape(0), 1),
       other: optional(listShape(integerShape(0))),

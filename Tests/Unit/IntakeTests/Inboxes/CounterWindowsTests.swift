@@ -77,6 +77,11 @@ struct CounterWindowsTests {
                 && device.restarts == [Self.time(36)])
     }
 
+    @Test func aNightOfRestExplainsNoJump() throws {
+        let device = try run(counter { $0 >= 29 ? $1 + 40_000 : $1 })
+        #expect(device.energy.reduce(0, +) == 50_000 && device.restarts == [Self.time(29)])
+    }
+
     @Test(arguments: [nil, 0, 915_000])
     func anOutageGivesOneLongWindow(shown: Int?) throws {
         let device = try run(counter { (37..<84).contains($0) ? shown : $1 })

@@ -25,6 +25,10 @@ package struct CounterSeries: Sendable {
     let baseline: Baseline?
     /// In order of time, after the baseline.
     let samples: [CounterSample]
+    /// The times of samples whose rise was refused before, and so never counts.
+    package var refused: Set<Timestamp> = []
+    /// The largest rise shortly before the baseline. A smaller fall may only take it back.
+    package var recentRise: SampleValue = .zero
 
     package init(scale: CounterScale, baseline: Baseline?, samples: [CounterSample]) {
         (self.scale, self.baseline) = (scale, baseline)

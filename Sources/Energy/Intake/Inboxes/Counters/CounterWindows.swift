@@ -58,7 +58,10 @@ package struct CounterWindows {
         defects = series.map { $0.defect(capacity) }
         guard defects.allSatisfy({ $0 == nil }) else { return }
         pending = series.indices.map { index in
-            CounterSteps(series[index], capacity: capacity).steps.map(withoutOverlap)[...]
+            CounterSteps(
+                series[index], capacity: capacity, offset: zone.offset(at: Int(now.rawValue))
+            )
+            .steps.map(withoutOverlap)[...]
         }
         for index in series.indices {
             lastChanges[index] = (pending[index].last?.baseline ?? baselines[index])?.since

@@ -9,6 +9,8 @@ package struct SampleValue: Hashable, Comparable, Sendable, LosslessStringConver
 
     private init(billionths: Int128) { self.billionths = billionths }
 
+    package init(whole: UInt64) { billionths = Int128(whole) * Self.one }
+
     /// Nil unless the text is a decimal number of a magnitude below 10¹⁸.
     package init?(_ text: String) {
         guard let number: WrittenNumber = WrittenNumber(Array(text.utf8)[...]) else { return nil }

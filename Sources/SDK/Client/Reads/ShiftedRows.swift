@@ -1,0 +1,165 @@
+import Foundation
+import Intake
+import Ledger
+import Primitives
+
+/// Finds the rows of one device that are already recorded at another time, as happens when a file
+/// is sent again with another time zone, or with its times as ends instead of starts.
+///
+/// The shift can change within a file, with summer time. So evidence is collected in runs.
+struct ShiftedRows {
+    /// Stands for a shift by one long row, whose seconds differ from month to month.
+    static let oneRow: Int = .max
+    /// A whole day is left out, since two clear days can be equal.
+    static let longestShift: Int = 23 * 3_600
+    private static let longRow: Int = 20 * 3_600
+    /// The information that equal values must have, so that chance is ruled out. A run needs less
+    /// if it lasts as long as there is anything to compare.
+    private static let bitsOfPart: Double = 30
+    private static let bitsOfWhole: Double = 12
+
+    private let rows: [Intake.ReadRecord]
+    private let reads: [RecordedReads.Read]
+    private let ending: [Int: RecordedReads.Read]
+    private let starting: [Int: RecordedReads.Read]
+    /// The indices of the rows that have energy.
+    private let lit: [Int]
+    /// The shifted rows, each with the reading that it repeats or revises.
+    private(set) var pairs: [(record: Intake.ReadRecord, read: RecordedReads.Read)] = []
+    /// The seconds from the last row to its reading; 0 if it is not shifted.
+    private(set) var lastShift: Int = 0
+
+    /// - Parameters:
+    ///   - rows: energy, ascending.
+    ///   - continuing: the shift of the row before these.
+    init(_ rows: [Intake.ReadRecord], among reads: [RecordedReads.Read], continuing: Int?) {
+        self.rows = rows
+        self.reads = reads.filter { $0.row.energy != .zero }.sorted { $0.row.end < $1.row.end }
+        ending = Dictionary(reads.map { (Int($0.row.end.rawValue), $0) }) { $1 }
+        starting = Dictionary(reads.map { (Int($0.row.start.rawValue), $0) }) { $1 }
+        lit = rows.indices.filter { rows[$0].nanoWattHours.wattHours != .zero }
+        var shifts: [Int: Int] = [:]
+        for shift in [continuing].compactMap(\.self) + candidates() {
+            for run in lit.split(whereSeparator: { !isEqual($0, at: shift) })
+            where shift == continuing && run.startIndex == 0 || isEvident(run, at: shift) {
+                for index in run where shifts[index] == nil { shifts[index] = shift }
+            }
+        }
+        guard let first = shifts.min(by: { $0.key < $1.key }) else { return }
+        // A row between the runs may have been revised, but then its reading is of the same entry.
+        let entries: Set<LogIndex> = .init(shifts.compactMap { twin(of: $0, at: $1)?.entry })
+        let all: [Int] = Set(shifts.values).sorted()
+        lastShift = first.value
+        for index in rows.indices {
+            let hasEnergy: Bool = rows[index].nanoWattHours.wattHours != .zero
+            if let shift = shifts[index] {
+                lastShift = shift
+            } else if hasEnergy,
+                let shift = ([lastShift, 0] + all).first(where: { isEqual(index, at: $0) })
+            {
+                lastShift = shift
+            }
+            guard lastShift != 0, let read = twin(of: index, at: lastShift),
+                entries.contains(read.entry) || isEqual(index, at: lastShift)
+            else { continue }
+            pairs.append((rows[index], read))
+        }
+    }
+
+    /// The readings that are the difference of two shifted counters. An earlier, shorter file may
+    /// have recorded values that this one shows to be faulty.
+    func steps(of counters: [Intake.ReadRecord], among reads: [RecordedReads.Read])
+        -> [RecordedReads.Read]
+    {
+        let values: [Int: UInt64] = Dictionary(
+            counters.map { (Int($0.end.rawValue), $0.counter.wattHours) }
+        ) { $1 }
+        guard lastShift != 0, abs(lastShift) != Self.oneRow, let first = pairs.first?.read.row.start
+        else { return [] }
+        return reads.filter { read in
+            guard let start = values[Int(read.row.start.rawValue) - lastShift],
+                let end = values[Int(read.row.end.rawValue) - lastShift]
+            else { return false }
+            return read.row.start >= first && start <= end
+                && end - start == read.row.energy.rawValue
+        }
+    }
+
+    private func twin(of index: Int, at shift: Int) -> RecordedReads.Read? {
+        let end: Int = .init(rows[index].end.rawValue)
+        return switch shift {
+        case Self.oneRow: starting[end]
+        case -Self.oneRow: rows[index].start.flatMap { ending[Int($0.rawValue)] }
+        default: ending[end + shift]
+        }
+    }
+
+    private func isEqual(_ index: Int, at shift: Int) -> Bool {
+        twin(of: index, at: shift).map { rows[index].mayCount(as: $0.row.energy) } == true
+    }
+
+    /// The distances at which three or more new values are recorded, the most frequent first.
+    private func candidates() -> [Int] {
+        let new: [Int] = lit.filter { !isEqual($0, at: 0) }
+        guard !new.isEmpty else { return [] }
+        var ends: [SIMD2<UInt64>: [Int]] = [:]
+        for read in reads {
+            let end: UInt64 = read.row.end.rawValue
+            ends[[read.row.energy.rawValue, end / Timestamp.secondsPerDay], default: []].append(
+                Int(end))
+        }
+        var votes: [Int: Int] = [:]
+        for row in new.map({ rows[$0] }) {
+            let end: Int = .init(row.end.rawValue)
+            let length: Int = end - Int((row.start ?? row.end).rawValue)
+            var found: [Int] = length >= Self.longRow ? [Self.oneRow, -Self.oneRow] : []
+            let energy: UInt64 = row.nanoWattHours.wattHours.rawValue
+            let day: UInt64 = row.end.rawValue / Timestamp.secondsPerDay
+            for value in [energy, energy &+ 1] where row.mayCount(as: WattHours(value)) {
+                for near in [day &- 1, day, day + 1] {
+                    found += ends[[value, near], default: []].prefix(100).map { $0 - end }.filter {
+                        abs($0) <= Self.longestShift
+                            && ($0.isMultiple(of: 900) || abs($0) == length)
+                    }
+                }
+            }
+            for shift in found { votes[shift, default: 0] += 1 }
+        }
+        return votes.filter { $0.value >= 3 }.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+            .prefix(8).map(\.key)
+    }
+
+    private func isEvident(_ run: ArraySlice<Int>, at shift: Int) -> Bool {
+        let values: [UInt64] = run.map { rows[$0].nanoWattHours.wattHours.rawValue }
+        guard Set(values).count >= 3, run.count(where: { !isEqual($0, at: 0) }) >= 3,
+            !isPeriodic(run, at: shift)
+        else { return false }
+        if run.count == lit.count, abs(shift) <= 14 * 3_600 { return true }
+        var resolution: UInt64 = 0
+        for var value in values {
+            while value > 0 {
+                resolution %= value
+                swap(&resolution, &value)
+            }
+        }
+        let bits: Double = zip(values, values.dropFirst()).reduce(0) {
+            $0 + log2(1 + abs(Double($1.0) - Double($1.1)) / Double(resolution))
+        }
+        let twins: [Timestamp] = run.compactMap { twin(of: $0, at: shift)?.row.end }
+        let opens: Bool = run.first == lit.first || twins.first == reads.first?.row.end
+        let closes: Bool = run.last == lit.last || twins.last == reads.last?.row.end
+        return bits >= (opens && closes ? Self.bitsOfWhole : Self.bitsOfPart)
+    }
+
+    /// Whether the rows repeat themselves at this distance, so that their equality shows nothing.
+    private func isPeriodic(_ run: ArraySlice<Int>, at shift: Int) -> Bool {
+        guard let first = run.first, abs(shift) != Self.oneRow else { return false }
+        let time: Int = Int(rows[first].end.rawValue) - shift
+        guard let other = rows.firstIndex(where: { $0.end.rawValue == time }) else { return false }
+        let compared: [Int] = run.filter { rows.indices.contains($0 - first + other) }
+        return compared.count >= 3
+            && compared.allSatisfy {
+                rows[$0].nanoWattHours == rows[$0 - first + other].nanoWattHours
+            }
+    }
+}
