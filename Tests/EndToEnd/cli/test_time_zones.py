@@ -1,0 +1,85 @@
+"""Hours without an offset: the question about their zone, zones in headers, and files that come again shifted."""
+
+import datetime
+import json
+import random
+
+from harness.running_network import REFUSED, RunningNetwork
+
+SUN = [0.3, 1.4, 3.1, 5.2, 7.4, 8.1, 8.3, 7.2, 5.6, 3.3, 1.2, 0.4]
+LOCAL = ("--time-zone", "Africa/Nairobi")
+UTC = ("--time-zone", "UTC")
+
+
+def daylight(day, dawn=6, header="Time"):
+    return f"{header},Yield (kWh)\n" + "".join(
+        f"2025-06-{day:02} {hour:02}:00,{energy + day / 10:.1f}\n" for hour, energy in enumerate(SUN, dawn))
+
+
+class TimeZoneTests(RunningNetwork):
+    """Each test has a device in Nairobi, three hours ahead of UTC."""
+
+    def setUp(self):
+        self.name = "St. " + self._testMethodName[:56]
+        self.number = self.device(self.developer, self.name)
+
+    def submit(self, text, *options, code=0, says=()):
+        """Returns the summary, or None after a question."""
+        done = self.drec("readings", "submit", self.write("hours.csv", text), "--device", self.name, "--json",
+                         *options, *self.developer, code=code, says=says)
+        return json.loads(done.stdout.splitlines()[-1]) if done.stdout else None
+
+    def recorded(self):
+        page = json.loads(self.network.get(f"/v1/devices/{self.number}/reads?limit=200")[1])
+        return sorted((read["start"], read["wattHours"]) for read in page["items"])
+
+    def test_the_first_local_hours_are_a_question_and_later_ones_a_warning(self):
+        self.assertIsNone(self.submit(daylight(1), code=REFUSED, says="--time-zone Africa/Nairobi"))
+        self.assertEqual(self.recorded(), [])
+        self.assertNotIn("warning", self.submit(daylight(1), *UTC))
+        self.assertEqual(self.submit(daylight(1))["known"], 12)
+        later = self.submit(daylight(2))
+        self.assertEqual(later["accepted"], 12)
+        self.assertIn("Africa/Nairobi", later["warning"])
+
+    def test_hours_in_utc_need_no_option(self):
+        summary = self.submit(daylight(1, dawn=3))
+        self.assertEqual(summary["readAs"], {"units": ["kWh"], "timeZones": ["UTC"], "values": "energy"})
+        self.assertNotIn("warning", summary)
+
+    def test_a_zone_in_the_file_applies_unless_its_rows_are_recorded_in_utc(self):
+        for day, header in enumerate(["Time (UTC+3)", "Time zone: Africa/Nairobi\n\nTime", "Time [GMT+03:00]"], 1):
+            self.submit(daylight(day, header=header))
+            self.assertEqual(self.recorded()[-12][0], f"2025-06-0{day}T03:00:00Z")
+        old = daylight(9, header="Time (Africa/Nairobi)")
+        self.submit(old, *UTC)
+        self.assertEqual(self.submit(old)["known"], 12)
+
+    def test_a_shifted_file_replaces_its_earlier_rows_even_if_one_is_revised_or_repeated(self):
+        self.submit(daylight(1), *UTC)
+        again = daylight(1).replace("17:00,0.5", "17:00,0.7") + "2025-06-01 06:00,0.4\n"
+        self.assertEqual(self.submit(again, *LOCAL, code=REFUSED, says="--replace")["accepted"], 0)
+        self.submit(again, *LOCAL, "--replace")
+        self.assertEqual(self.recorded()[0][0], "2025-06-01T03:00:00Z")
+        self.assertEqual(sum(energy for _, energy in self.recorded()), 52_900)
+
+    def test_days_that_are_dated_by_their_other_end_count_once(self):
+        text = "Date,Yield (kWh)\n" + "".join(
+            f"2025-06-0{day},{energy}\n" for day, energy in enumerate((71.3, 52.8, 80.4, 66.1, 48.9), 2))
+        self.submit(text)
+        self.assertEqual(self.submit(text, "--timestamp", "end", code=REFUSED)["accepted"], 0)
+        self.submit(text, "--timestamp", "end", "--replace")
+        self.assertEqual([start[8:10] for start, _ in self.recorded()], ["01", "02", "03", "04", "05"])
+
+    def test_a_shift_is_followed_through_summer_time_and_beyond_a_batch(self):
+        chance = random.Random(1)
+        first = datetime.datetime(2024, 1, 1, 6)
+        values = [round(SUN[row % 12] * chance.uniform(700, 1_000)) for row in range(5_002)]
+        text = "Time,Yield (Wh)\n" + "".join(
+            f"{first + datetime.timedelta(days=row // 12, hours=row % 12)},{wh}\n" for row, wh in enumerate(values))
+        self.submit(text, *UTC, "--quiet")
+        zone = ("--time-zone", "Pacific/Auckland", "--quiet")
+        self.assertEqual(self.submit(text, *zone, code=REFUSED)["accepted"], 0)
+        self.submit(text, *zone, "--replace")
+        months = json.loads(self.network.get(f"/v1/devices/{self.number}/months?limit=200")[1])["items"]
+        self.assertEqual(sum(month["wattHours"] for month in months), sum(values))
