@@ -63,6 +63,23 @@ class TimeZoneTests(RunningNetwork):
         self.assertEqual(self.recorded()[0][0], "2025-06-01T03:00:00Z")
         self.assertEqual(sum(energy for _, energy in self.recorded()), 52_900)
 
+    def test_a_shifted_file_with_other_rows_and_rounding_counts_once(self):
+        self.submit(daylight(1), *UTC)
+        halves = "Time,Yield (Wh)\n" + "".join(
+            f"2025-06-01 {hour}:{minute},{round(energy * 500) + 57}\n"
+            for hour, energy in enumerate(SUN, 6) for minute in ("00", "30"))
+        self.assertEqual(self.submit(halves, *LOCAL, code=REFUSED)["accepted"], 0)
+        self.submit(halves, *LOCAL, "--replace")
+        self.assertEqual(sum(energy for _, energy in self.recorded()), 51_500 + 24 * 57)
+
+    def test_a_counter_gains_nothing_in_the_dark(self):
+        text = "Time,Lifetime yield (kWh)\n" + "".join(
+            f"2025-06-0{day} {hour + 6}:00,{day * (51.5 + 70) + sum(SUN[:hour]):.1f}\n"
+            for day in (1, 2) for hour in range(13))
+        for _ in range(2):
+            self.assertEqual(self.submit(text, *LOCAL, code=REFUSED)["refused"], 1)
+            self.assertEqual(sum(energy for _, energy in self.recorded()), 103_000)
+
     def test_days_that_are_dated_by_their_other_end_count_once(self):
         text = "Date,Yield (kWh)\n" + "".join(
             f"2025-06-0{day},{energy}\n" for day, energy in enumerate((71.3, 52.8, 80.4, 66.1, 48.9), 2))

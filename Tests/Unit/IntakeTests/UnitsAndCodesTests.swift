@@ -64,6 +64,20 @@ struct UnitsAndCodesTests {
         #expect(try total("Date,Usage (kWh/day)\n2026-01-01,2\n2026-01-02,3\n") == 5_000)
     }
 
+    @Test(arguments: [
+        "Figures in millions\n\nMonth,Usage (kWh)\n2026-01,2\n",
+        "Multiplier: 80\n\nDate,Counter (kWh)\n2026-01-01,5\n2026-02-01,9\n",
+        "Month,Depot (kWh),of which lights (kWh)\n2026-01,9,3\n",
+        "Month,Store usage (kWh),Depot (kWh)\n2026-01,9,2\n",
+    ])
+    func `a scale in a title, a part and a second site are never passed over`(text: String) {
+        #expect(throws: IntakeError.self) { try read(text) }
+    }
+
+    @Test func `a year to date is a counter`() throws {
+        #expect(try total("Month,Usage YTD (kWh)\n2026-01,5\n2026-02,9\n") == 9_000)
+    }
+
     @Test func `power without a unit asks for the unit`() throws {
         let text = "Time,Active power\n2026-01-01 00:00,40\n2026-01-01 00:30,20\n"
         #expect(try question(text) == [.unit])

@@ -39,6 +39,13 @@ struct ColumnName {
         has(["lifetime", "cumulative", "totwhout", "etotal", "counter", "zählerstand", "odometer"])
     }
 
+    /// The counter of a year or a month that the name speaks of.
+    var kindToDate: ValueKind? {
+        let phrase: String = terms.joined(separator: " ")
+        if has(["ytd"]) || phrase.contains("year to date") { return .counterOfYear }
+        return has(["mtd"]) || phrase.contains("month to date") ? .counterOfMonth : nil
+    }
+
     /// Whether a row's only time is called the end of its period.
     var marksEnd: Bool { has(["end", "ending", "ended", "ende", "fin", "bis", "hasta", "he"]) }
 

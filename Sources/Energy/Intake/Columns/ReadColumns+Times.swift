@@ -55,7 +55,11 @@ extension ReadColumns {
             Zone(in: $0.text, mayBeOffset: $0.has(ColumnName.zone))
         }
         namedZone = Set(titled).count == 1 && stated.isEmpty ? titled.first : stated.first
-        utcTimes = Set(times.filter { columns[$0].name.has(["utc"]) && stated.isEmpty })
+        utcTimes = Set(
+            times.filter {
+                columns[$0].name.has(["utc"])
+                    && !columns[$0].name.folded.contains(/utc ?[+−-] ?0?[1-9]/)
+            })
     }
 
     /// Of tables side by side, which repeat their headers, the one with the user's column counts.

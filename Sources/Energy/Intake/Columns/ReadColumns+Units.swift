@@ -73,6 +73,12 @@ extension ReadColumns {
     /// - Throws: a question if the user specified a unit, and the file states another throughout;
     ///   or if the unit has a scale.
     mutating func checkUnit(_ options: ReadOptions, _ head: [TableRecord]) throws(IntakeError) {
+        for title in head.prefix(while: { $0.line < headerLine }).map({ ColumnName($0.fields) })
+        where zip(title.terms, title.terms.dropFirst()).contains(where: {
+            ["in", "en", "em"].contains($0) && ColumnName.scales.contains($1)
+        }) {
+            throw .question(.otherUnit(title.text, column: name(energies.first?.column) ?? ""))
+        }
         if !isOwn, try replacesUnclearUnits(options) { return }
         guard let specified = options.unit?.symbol ?? options.convertedUnit?.rawValue else {
             return

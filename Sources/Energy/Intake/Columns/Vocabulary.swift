@@ -103,7 +103,7 @@ struct Vocabulary {
             """,
         stems: """
             anticipat guarante baseline curtail planung soll vorjahr verlust attendu objecti
-            objetivo obiettivo perdid perte begroot streef 计划 目标 目標
+            objetivo obiettivo perdid perte begroot streef 计划 目标 目標 neighb benchmark
             """, including: plainPlan)
     static let relative = Vocabulary(
         words: "ghi poa",

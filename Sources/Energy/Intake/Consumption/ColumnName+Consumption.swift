@@ -36,7 +36,7 @@ extension ColumnName {
         "renewable", "green", "billed", "min", "max", "shoulder", "f1", "f2", "f3", "t1", "t2",
         "p1", "p2", "p3", "l1", "l2", "l3", "eas", "dal", "piek", "nacht", "tarif", "tarief",
         "punta", "llano", "valle", "pleines", "creuses", "hochtarif", "niedertarif", "tier", "päev",
-        "öö", "päivä", "yö",
+        "öö", "päivä", "yö", "which", "thereof", "davon", "dont",
     ]
 
     var isTotal: Bool { has(RowReader.totals) || has(["subtotal"]) || terms == ["eas", "t"] }
@@ -105,7 +105,7 @@ extension ColumnName {
         }
     }
 
-    var isCounter: Bool { isLifetime || Vocabulary.counter.matches(self) }
+    var isCounter: Bool { isLifetime || kindToDate != nil || Vocabulary.counter.matches(self) }
 
     /// Whether it names consumed or purchased energy, and not the use of a site's own generation.
     var isConsumption: Bool {

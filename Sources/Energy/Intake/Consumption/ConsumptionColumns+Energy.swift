@@ -190,7 +190,10 @@ extension ConsumptionColumns {
             read.energies = totals.map(\.energy)
             isNamed = totals[0].isNamed
         } else if named.count == 1,
-            !energies.contains(where: { $0.isNeutral && $0.name.isTariff })
+            !energies.contains(where: {
+                $0.isNeutral
+                    && ($0.name.isTariff || $0.energy.hasUnit && named[0].name.has(ColumnName.site))
+            })
         {
             read.energies = named.map(\.energy)
             isNamed = true

@@ -41,8 +41,11 @@ struct DayCounter {
     }
 
     /// Whether the first value after a night without rows is at yesterday's level.
-    func continues(to value: UInt128, at now: Int) -> Bool {
-        value == level || level > 0 && value > level && now - time < 20 * 3_600
+    func continues(to value: UInt128, at now: Int, clock: Int) -> Bool {
+        let isTooHigh: Bool =
+            fastest > 0 && value > fastest * UInt128(max(3 * 3_600, clock - 18_000))
+        return value == level
+            || level > 0 && value > level && (now - time < 20 * 3_600 || isTooHigh)
     }
 
     /// Whether a value takes back much of the latest rise, but no more.
@@ -102,7 +105,8 @@ struct DayCounter {
         if value > level { return level }
         let isSlight: Bool = value >= level - level / (hasRested ? 20 : 2) && seconds < Self.night
         if hasRested, !isSlight, value > 0, isPossible { return 0 }
-        low = isSlight ? nil : (value, seconds)
+        // A logger may show yesterday's value until late in the morning.
+        low = isSlight ? nil : (value, hasRested ? Self.night : seconds)
         return nil
     }
 }

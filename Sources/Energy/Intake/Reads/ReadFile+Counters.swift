@@ -53,10 +53,20 @@ extension ReadFile {
             kind = likely ?? .energy
         default: kind = .energy
         }
-        // A lifetime counter that wraps within a short file looks like a daily one.
-        let neverRestarts: Bool = names.allSatisfy { $0.has(["lifetime", "etotal", "totwhout"]) }
-        if columns.hasWindows || neverRestarts, kind != .energy { kind = .counter }
+        applyNames(names, options)
         if kind != .energy { try refuseMultiplier() }
+    }
+
+    /// A short file does not show when a counter restarts, and a wrap looks like a restart.
+    private mutating func applyNames(_ names: [ColumnName], _ options: ReadOptions) {
+        let neverRestarts: Bool = names.allSatisfy { $0.has(["lifetime", "etotal", "totwhout"]) }
+        if columns.hasWindows || neverRestarts {
+            if kind != .energy { kind = .counter }
+        } else if let named = names.first?.kindToDate, [nil, .aggregate].contains(options.kind),
+            series.values.allSatisfy({ $0.curve(kind) == nil })
+        {
+            kind = named
+        }
     }
 
     private static func question(fallingIn line: Int, isLifetime: Bool) -> IntakeError {
@@ -72,17 +82,25 @@ extension ReadFile {
 
     /// A meter behind current transformers counts only a fraction of the energy.
     private func refuseMultiplier() throws(IntakeError) {
-        let words: Set<String> = ["multiplier", "multiplikator", "wandlerfaktor", "multiplicador"]
-        guard let place = columns.names.firstIndex(where: { ColumnName([$0]).has(words) }) else {
-            return
+        let words: Set<String> = [
+            "multiplier", "multiplikator", "wandlerfaktor", "multiplicador", "multiplying", "mf",
+        ]
+        func isMultiplier(_ name: ColumnName) -> Bool {
+            name.has(words) || name.folded.contains("ct ratio")
         }
-        var factor: String?
-        try forEachRecord { record in
-            let text: String = record.text(place)
-            if TableHead.isNumber(text), (try? TypedValue.number(text, places: 3)) != 1_000 {
-                factor = text
+        func isFactor(_ text: String) -> Bool {
+            TableHead.isNumber(text) && (try? TypedValue.number(text, places: 3)) != 1_000
+        }
+        var factor: String? = try table.head().filter { $0.line < columns.headerLine }.map {
+            ColumnName($0.fields)
+        }.filter(isMultiplier)
+            .compactMap { $0.text.split(whereSeparator: " :=".contains).last.map(String.init) }
+            .first(where: isFactor)
+        if let place = columns.names.firstIndex(where: { isMultiplier(ColumnName([$0])) }) {
+            try forEachRecord { record in
+                if isFactor(record.text(place)) { factor = record.text(place) }
+                return factor == nil
             }
-            return factor == nil
         }
         guard let factor, let energy = columns.energies.first else { return }
         let unit: String = "\(factor) \(energy.unit?.symbol ?? "")".trimmed

@@ -326,7 +326,7 @@ package struct ReadRows {
             guard last < moment else { return nil }
             // In a file of UTC times, the plant's day goes on across the file's midnight.
             if last >= start || now - counter.time <= 7_200 || shown == 0
-                || counter.continues(to: shown, at: now)
+                || counter.continues(to: shown, at: now, clock: wall % day)
             {
                 if counter.isAfterSpike(shown, at: now) {
                     spikes.insert(RowReader.Key(device: value.device, time: counter.time))

@@ -57,7 +57,7 @@ extension ColumnName {
         "megawatt": .megawatt, "terajoule": .terajoule,
     ]
 
-    private static let scales: Set<String> = [
+    static let scales: Set<String> = [
         "hundred", "hundreds", "thousand", "thousands", "million", "millions", "billion", "lakh",
         "lakhs", "crore", "tsd", "tausend", "mio", "mln", "mil", "milliers", "millones", "milhares",
         "migliaia", "duizend", "tys", "тыс", "млн", "万", "千", "천",
@@ -127,8 +127,10 @@ extension ColumnName {
     }
 
     var isPerDay: Bool {
-        unit != nil
-            && folded.contains(/(?:wh ?\/|\b(?:per|pro|par|por)) ?(?:d|j|day|jour|tag|dia|dag)\b/)
+        has(["daily"]) && has(["average", "avg", "mean"]) && convertedUnit == nil
+            || unit != nil
+                && folded.contains(
+                    /(?:wh ?\/|\b(?:per|pro|par|por)) ?(?:d|j|day|jour|tag|dia|dag)\b/)
     }
 
     /// Any stated unit but watt-hours.

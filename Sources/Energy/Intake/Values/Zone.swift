@@ -82,7 +82,10 @@ extension Zone {
         var names: [String] = text.split { !$0.isLetter && !"/_-".contains($0) }.filter {
             $0.contains("/") && !$0.hasPrefix("Etc/")
         }.map(String.init)
-        if mayBeOffset, let offset = text.firstMatch(of: /(?i)(?:utc|gmt|\() ?([+−-] ?[0-9:]+)/) {
+        // Windows writes the winter's offset before a zone's name: `(UTC-07:00) Mountain Time`.
+        if mayBeOffset, !text.contains(/[0-9]\) \p{Lu}\p{Ll}/),
+            let offset = text.firstMatch(of: /(?i)(?:utc|gmt|\() ?([+−-] ?[0-9:.,]+)/)
+        {
             names.append("UTC" + offset.1.replacing("−", with: "-").replacing(" ", with: ""))
         }
         guard let zone = names.lazy.compactMap({ Zone($0) }).first else { return nil }

@@ -67,7 +67,7 @@ struct ColumnTableView {
         guard let found, let role else { return .empty }
         return switch role {
         case .generation:
-            "<b class=\"good\">\(tr("Certificates are issued for this column"))</b> "
+            "<b class=\"good\">\(tr("Certificates are issued for this column"))</b><br>"
                 + (found.unitNote.map { HTML($0) } ?? .empty)
         case .device:
             tr(

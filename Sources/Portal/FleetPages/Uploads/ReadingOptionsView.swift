@@ -30,8 +30,9 @@ struct ReadingOptionsView {
         guard case .choose(let answers) = problem.remedy else {
             return .notice(HTML(problem.phrase), .bad) + other
         }
-        return .notice(HTML(problem.phrase), .waiting) + .firstRows(columns?.outline.firstRows)
-            + .card(tr("How should it be read?"), form(asking: answers)) + other
+        return .notice(HTML(problem.phrase), .waiting)
+            + .card(tr("How should it be read?"), form(asking: answers))
+            + .firstRows(columns?.outline.firstRows) + other
     }
 
     static func clientsField(_ choices: ReadChoices) -> HTML {

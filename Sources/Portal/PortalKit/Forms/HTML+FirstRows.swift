@@ -11,7 +11,7 @@ extension HTML {
         return .card(
             title, id: "first-rows",
             .table(
-                title, names.map { .text(HTML(user: $0)) },
+                title, names.map { .text(HTML($0)) },
                 rows.dropFirst().map { $0.map { HTML(user: $0) } }, showsCaption: false))
     }
 }

@@ -54,8 +54,9 @@ struct ClaimPlanView {
                 tr("This step was interrupted. You can continue it: nothing is redeemed twice."),
                 .waiting)
         if step == .plan, let problem {
-            return notice + .firstRows(problem.firstRows)
+            return notice
                 + .card(tr("How should it be read?"), forms.reading(problem.answers))
+                + .firstRows(problem.firstRows)
                 + forms.changes(isOpen: true)
         }
         let again: HTML =

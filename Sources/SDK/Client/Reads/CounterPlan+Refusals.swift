@@ -21,7 +21,7 @@ extension CounterPlan.Step {
                 : Phrase("This value is too high for the device or for the values after it."),
             Phrase("The last one is {value} Wh.", ["value": String(from.wattHours)]))
         problem.number = Int((isLower ? RefusalCode.counterLower : .aboveWindowLimit).rawValue)
-        if isLower { problem.remedy = .handOver }
+        if isLower, verdict != .passing { problem.remedy = .handOver }
         return RefusedRow(line: record.line, device: record.externalID.text, problem: problem)
     }
 
@@ -29,6 +29,8 @@ extension CounterPlan.Step {
         switch verdict {
         case .postponed:
             Phrase("The counter has moved late, so a later value covers this period.")
+        case .passing:
+            Phrase("The counter returns to its course, so a later value covers this period.")
         case .newLevel:
             Phrase(
                 """

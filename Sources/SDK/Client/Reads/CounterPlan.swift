@@ -15,6 +15,7 @@ struct CounterPlan {
         var trusted: [Timestamp: UInt64] = [:]
         /// The values that were refused as too high or too low.
         var refused: [Timestamp: UInt64] = [:]
+        var darkJumps: Set<Timestamp> = []
         /// Recorded readings by their ends.
         var readings: [Timestamp: RecordedReads.Read] = [:]
     }
@@ -23,7 +24,9 @@ struct CounterPlan {
         case counts
         /// The counter moved late or coarsely, so its rise fits only into a longer period.
         case postponed
-        /// A dip, a spike, or a step that no later value has confirmed yet.
+        /// A dip or a spike, after which the counter returns to its course.
+        case passing
+        /// A jump or a fall that no later value has explained yet.
         case ignored
         /// Later values count from it, and the energy before it is unknown.
         case newLevel
@@ -91,7 +94,7 @@ struct CounterPlan {
         var series: CounterSeries = .init(
             scale: .wattHour, baseline: .init(anchor.sample, since: since),
             samples: counters.map(\.sample))
-        series.refused = refused
+        series.refused = refused.union(history.darkJumps)
         series.recentRise = SampleValue(whole: largestReading(before: since))
         let capacity: Watts = device.capacityLimit(from: anchor.time)
         var found: ArraySlice<CounterSteps.Step> =
@@ -99,7 +102,7 @@ struct CounterPlan {
         var rows: ArraySlice<Intake.ReadRecord> = run
         var from: Counter = anchor
         for counter in counters {
-            var verdict: Verdict = .ignored
+            var verdict: Verdict = found.first?.isRestart == false ? .passing : .ignored
             if found.first?.end == counter.time {
                 verdict =
                     found.removeFirst().isRestart

@@ -57,9 +57,26 @@ extension ReadImport {
         }
     }
 
+    /// Only the devices that have any.
+    mutating func darkJumps(in records: [Intake.ReadRecord]) async throws -> [ExternalID: Set<
+        Timestamp
+    >] {
+        var found: [ExternalID: Set<Timestamp>] = [:]
+        for (id, rows) in Dictionary(
+            grouping: records.filter { $0.kind == .aggregate }, by: \.externalID)
+        where rows.count > 1 {
+            if let jumps = try await recorded.device(id)?.jumpsInDarkness(rows), !jumps.isEmpty {
+                found[id] = jumps
+            }
+        }
+        return found
+    }
+
     /// The counters that the ledger must not see before their neighbours are compared: those of
-    /// devices whose values fall, or whose earlier value was refused.
-    func doubtfulCounters(among records: [Intake.ReadRecord]) async throws -> [Intake.ReadRecord] {
+    /// devices whose values fall or jump in the dark, or whose earlier value was refused.
+    func doubtfulCounters(
+        among records: [Intake.ReadRecord], darkJumps: [ExternalID: Set<Timestamp>]
+    ) async throws -> [Intake.ReadRecord] {
         let counters: [Intake.ReadRecord] = records.filter { $0.kind == .aggregate }
         guard !counters.isEmpty else { return [] }
         let sent: SentReadings? = try await sentReadings()
@@ -71,6 +88,7 @@ extension ReadImport {
         }.filter { rows in
             recorded.known(rows[0].externalID).flatMap { refused[$0]?.last ?? moved[$0]?.last }
                 != nil
+                || darkJumps[rows[0].externalID] != nil
                 || zip(rows, rows.dropFirst()).contains { $1.nanoWattHours < $0.nanoWattHours }
         }
         let baselines: [ExternalID: Counter] = try await baselines(of: suspects.flatMap(\.self))
@@ -91,7 +109,10 @@ extension ReadImport {
     ///
     /// - Parameter records: all rows of the batch.
     /// - Returns: the counters that need another round.
-    mutating func follow(_ stopped: [SetAside.StoppedCounter], among records: [Intake.ReadRecord])
+    mutating func follow(
+        _ stopped: [SetAside.StoppedCounter], among records: [Intake.ReadRecord],
+        darkJumps: [ExternalID: Set<Timestamp>]
+    )
         async throws -> [SetAside.StoppedCounter]
     {
         let refusals: [Intake.ReadRecord.Place: RefusedRow] = stopped.reduce(into: [:]) {
@@ -105,7 +126,8 @@ extension ReadImport {
         var undecided: [Intake.ReadRecord] = []
         for own in ReadImport.byDevice(stopped.map(\.record)) {
             guard let device = try await recorded.device(own[0].externalID) else { continue }
-            let history: CounterPlan.History = histories[own[0].externalID, default: .init()]
+            var history: CounterPlan.History = histories[own[0].externalID, default: .init()]
+            history.darkJumps = darkJumps[own[0].externalID, default: []]
             let counters: CounterPlan = .init(own, of: device, history)
             undecided += counters.undecided
             for record in counters.unanchored {

@@ -28,11 +28,9 @@ extension ReadImport {
             guard let device = try await recorded.device(id), let reads = around[device.id],
                 !reads.isEmpty
             else { continue }
-            let found: ShiftedRows = .init(
-                Self.windows(of: rows, device), among: reads, continuing: earlier[id])
-            guard !found.pairs.isEmpty else { continue }
-            if found.lastShift != 0 { shifts[id] = found.lastShift }
-            settled.formUnion(found.pairs.map(\.record.place))
+            guard let found = repetition(in: rows, of: device, reads, continuing: earlier[id])
+            else { continue }
+            settled.formUnion(found.records.map(\.place))
             let counters: [Intake.ReadRecord] = rows.filter { $0.kind == .aggregate }
             if let move = try await move(found, of: counters, among: reads) {
                 moves.append(move)
@@ -79,6 +77,24 @@ extension ReadImport {
         try await submitAll(repeats.filter { lines[Content($0)] == nil })
     }
 
+    /// The shifted rows of one device, with the readings that they repeat.
+    private mutating func repetition(
+        in rows: [Intake.ReadRecord], of device: ResolvedDevice, _ reads: [RecordedReads.Read],
+        continuing shift: Int?
+    ) -> Replacement? {
+        let windows: [Intake.ReadRecord] = Self.windows(of: rows, device)
+        let found: ShiftedRows = .init(windows, among: reads, continuing: shift)
+        guard !found.pairs.isEmpty else {
+            return ShiftedCurve(windows, among: reads, solarOffset: device.solarOffset).map {
+                Replacement(records: $0.records, old: $0.reads)
+            }
+        }
+        if found.lastShift != 0 { shifts[rows[0].externalID] = found.lastShift }
+        let steps: [RecordedReads.Read] = found.steps(
+            of: rows.filter { $0.kind == .aggregate }, among: reads)
+        return Replacement(records: found.pairs.map(\.record), old: found.pairs.map(\.read) + steps)
+    }
+
     /// The energy of the rows in order of time, with counters as their steps.
     private static func windows(of rows: [Intake.ReadRecord], _ device: ResolvedDevice) -> [Intake
         .ReadRecord]
@@ -97,13 +113,13 @@ extension ReadImport {
 
     /// Nil if the plan does not allow it; the rows are reported then.
     private mutating func move(
-        _ found: ShiftedRows, of counters: [Intake.ReadRecord], among reads: [RecordedReads.Read]
+        _ found: Replacement, of counters: [Intake.ReadRecord], among reads: [RecordedReads.Read]
     ) async throws
         -> Replacement?
     {
-        let records: [Intake.ReadRecord] = found.pairs.map(\.record)
+        let records: [Intake.ReadRecord] = found.records
         let times: RangeSet<Timestamp> = .init(
-            (found.pairs.map(\.read) + found.steps(of: counters, among: reads)).map {
+            found.old.map {
                 $0.row.start..<$0.row.end
             }
                 + records.map { ($0.start ?? $0.end)..<$0.end })
@@ -119,7 +135,7 @@ extension ReadImport {
                 continue
             }
             let isEvidence: Bool = try await recorded.isEvidence(entry)
-            let first: RecordedReads.Read = found.pairs[0].read
+            let first: RecordedReads.Read = found.old[0]
             var problem: ImportProblem = .init(
                 Phrase(
                     """

@@ -136,11 +136,15 @@ package struct ReadImport: Sendable {
         var rows: [Intake.ReadRecord] = try await withoutKnownCounters(records)
         var known: Set<Intake.ReadRecord> = .init(records.filter { $0.kind == .aggregate })
         if !known.isEmpty { known.subtract(rows) }
-        let doubtful: [Intake.ReadRecord] = try await doubtfulCounters(among: rows)
+        let jumps: [ExternalID: Set<Timestamp>] = try await darkJumps(in: records)
+        let doubtful: [Intake.ReadRecord] = try await doubtfulCounters(
+            among: rows, darkJumps: jumps)
         rows.removeAll(where: Set(doubtful).contains)
         var stopped: [SetAside.StoppedCounter] =
             try await record(rows) + doubtful.map { .init(record: $0) }
-        while !stopped.isEmpty { stopped = try await follow(stopped, among: records) }
+        while !stopped.isEmpty {
+            stopped = try await follow(stopped, among: records, darkJumps: jumps)
+        }
         try await noteUncountedEnergy(in: records, withKnownCounter: Set(known.map(\.externalID)))
     }
 

@@ -90,9 +90,15 @@ extension RecordedReads {
             return row.end.rawValue - row.start.rawValue >= 20 * 3_600
         }
         guard let id = new ?? doubted.first, let device = try await device(id) else { return nil }
-        let problem: ImportProblem = Self.localHours(
+        var problem: ImportProblem = Self.localHours(
             of: id, try await client.get(.device(device.id)), isOneZone: offsets.count == 1)
-        guard new != nil, try await agreement(of: file) < 3 else { return problem }
+        guard new != nil, try await agreement(of: file) < 3 else {
+            problem.sentences.append(
+                Phrase(
+                    "Without it the rows are read in UTC, and moving them later takes a correction."
+                ))
+            return problem
+        }
         throw IntakeError.question(.worded(problem))
     }
 
