@@ -56,17 +56,19 @@ class LargeImportTests(RunningNetwork):
             )
         return rows, len(public.asked), collections.Counter(path for _, path in member.asked)
 
-    def test_a_batch_takes_three_requests_and_a_device_one_entry(self):
+    def test_a_batch_takes_four_requests_and_a_device_one_entry(self):
         file = self.days(0)
         rows, public, member = self.counted("reads", "submit", file)
-        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/dry-run": 3, "/v1/transactions": 3})
+        # A device has several rows, which may repeat its readings at a shift.
+        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/reads/resolve": 3, "/v1/dry-run": 3,
+                                  "/v1/transactions": 3})
         self.assertEqual(public, 4, "the network, the nonce, the account and its waiting rows")
         self.assertEqual(sorted(row["line"] for row in rows["accepted"]), list(range(2, DEVICES * DAYS + 2)))
         self.assertEqual(len({(row["device"], row["entry"]) for row in rows["accepted"]}), DEVICES)
         self.assertEqual(rows["summary"][0]["wattHours"], DEVICES * 5_003)
 
         rows, public, member = self.counted("reads", "submit", file)
-        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/dry-run": 3, "/v1/reads/resolve": 3})
+        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/dry-run": 3, "/v1/reads/resolve": 6})
         self.assertEqual((public, len(rows["known"])), (4, DEVICES * DAYS))
 
     @pytest.mark.slow

@@ -55,6 +55,14 @@ class ScreenTests(RunningNetwork):
         self.assertEqual(self.findings(),
                          [(row["device"], *found[1:]) for row, found in zip(registered, expected, strict=True)])
 
+    def test_the_centre_of_a_cell_serves_its_devices_beyond_30_km(self):
+        devices, readings = self.files()
+        for latitude, served in (-1.5, 1), (-1.49, 0):
+            sun = self.write("sun.csv", "latitude,longitude,date,wh_per_m2\n" + "".join(
+                f"{latitude},36.5,{day},{energy // 20}\n" for day, energy in zip(DAYS, energies()["roof"])))
+            self.drec("screen", "--devices", devices, "--readings", readings, "--irradiance", sun,
+                      says=f"{served} of 2 devices")
+
     def test_wrong_files_are_named(self):
         devices, readings = self.files()
         self.drec("screen", "--devices", devices, code=USAGE, says="both --devices and --readings")

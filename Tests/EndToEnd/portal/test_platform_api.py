@@ -1,6 +1,7 @@
 """The D-REC platform's API, used as its integrators' scripts use it."""
 
 import datetime
+import hashlib
 import json
 
 from harness.platform_client import OFFSET, Platform, day, homes, multipart, platform_id, roof
@@ -238,6 +239,11 @@ class PlatformAPI(PortalNetwork):
         self.api.send("repeated", "History", (day(0), day(1), 15))
         self.api.send("repeated", "Delta", ("", day(2), 30), status=409)
         self.assertEqual(self.api.windows("repeated"), [(day(0), day(1), 15000)])
+
+    def test_a_name_with_a_point_keeps_the_hash_of_earlier_versions(self):
+        device = self.add("Tower 4.5")
+        hashed = hashlib.sha256(b"tower 4.5").hexdigest()[:32]
+        self.assertEqual(self.api.get(f"device/externalId/{hashed}")["id"], device["id"])
 
     def test_a_counter_starts_with_a_baseline(self):
         device = self.add("counter")

@@ -60,14 +60,14 @@ class UploadTests(UploadCase):
         return account, [self.device(owner, name) for name in devices]
 
     def test_local_hours_get_a_question_with_their_first_rows_and_their_zone(self):
-        account, zoe = self.developer_with_roof("zoe")
+        account, wanjiru = self.developer_with_roof("wanjiru")
         rows = "".join(f"roof,2024-03-05 {hour}:00,{energy},<b>\n"
                        for hour, energy in enumerate((1, 2, 4, 6, 7, 8, 8, 7, 6, 4, 2, 1), 6))
-        url = zoe.upload("Device,Time,Yield (kWh),Note\n" + rows)[1]
-        page = self.review(zoe, url, "2024-03-05 8:00")
+        url = wanjiru.upload("Device,Time,Yield (kWh),Note\n" + rows)[1]
+        page = self.review(wanjiru, url, "2024-03-05 8:00")
         self.assertIn('value="Africa/Nairobi"', page)
         self.assertIn("&lt;b&gt;", page.partition('id="first-rows"')[2].partition("</table>")[0])
-        self.confirm(zoe, self.review(zoe, url + "?time-zone=Africa/Nairobi"))
+        self.confirm(wanjiru, self.review(wanjiru, url + "?time-zone=Africa/Nairobi"))
         self.assertEqual(self.active(account), 56)
 
     def test_the_forecast_is_what_happens(self):

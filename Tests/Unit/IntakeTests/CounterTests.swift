@@ -120,6 +120,15 @@ struct CounterTests {
         #expect(items.compactMap(\.value?.nanoWattHours.wattHours.rawValue).reduce(0, +) == 149)
     }
 
+    @Test("A counter of the month counts its first day, and a missed restart only once")
+    func monthToDate() throws {
+        let first = rows("Yield this month", from: newYear, [12, 25, 33, 47])
+        #expect(try TestFiles.wattHours(first) { $0.kind = .aggregate } == 47)
+        let missed = rows("Yield MTD", from: newYear + 29, [300, 310, 321, 330])
+        #expect(try TestFiles.wattHours(missed) { $0.kind = .aggregate } == 330)
+        #expect(try TestFiles.wattHours("Month,Yield MTD (Wh)\n2026-01,300\n2026-02,320\n") == 620)
+    }
+
     @Test("A winter's short day is a counter if its name says so")
     func shortDay() throws {
         let text = rows("Tagesertrag", from: newYear, [0, 2, 5, 8, 0, 16, 20, 21], step: 3_600)

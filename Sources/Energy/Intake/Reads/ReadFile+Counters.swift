@@ -57,6 +57,12 @@ extension ReadFile {
         if kind != .energy { try refuseMultiplier() }
     }
 
+    /// Whether a counter of the month or the year has several rows between its restarts.
+    var hasPartsOfPeriods: Bool {
+        commonStep.map { $0.seconds < (kind == .counterOfYear ? 300 : 20) * Step.day.seconds }
+            == true
+    }
+
     /// A short file does not show when a counter restarts, and a wrap looks like a restart.
     private mutating func applyNames(_ names: [ColumnName], _ options: ReadOptions) {
         let neverRestarts: Bool = names.allSatisfy { $0.has(["lifetime", "etotal", "totwhout"]) }
@@ -66,6 +72,10 @@ extension ReadFile {
             series.values.allSatisfy({ $0.curve(kind) == nil })
         {
             kind = named
+        } else if kind == .counter, names.allSatisfy({ $0.folded.contains("this month") }),
+            series.values.allSatisfy({ $0.spacing.common == .day })
+        {
+            kind = .counterOfMonth
         }
     }
 

@@ -30,6 +30,19 @@ extension ReadFile {
         throw .question(.otherUnit("kWh/d", column: name))
     }
 
+    /// The length of a row's window.
+    func step(of device: ExternalID, at time: WrittenTime, isEnd: Bool) -> Step {
+        if let period = reader.closedPeriod { return period }
+        if let interval = reader.options.intervalSeconds { return .seconds(Int(interval)) }
+        if time.precision == .month { return .months(1) }
+        let usual = reader.options.usualSeconds[device].map { Step.seconds(Int($0)) }
+        let own = lengths.isEmpty ? nil : series.position(of: device).flatMap { lengths[$0] }
+        // Distances between midnights were measured on the wall clock.
+        let isDaily = time.isMidnight && own?.common.seconds ?? 0 >= SeriesShape.longRow
+        let place = isDaily ? time.wallSeconds : time.axis
+        return own?.step(at: place, isEnd: isEnd) ?? usual ?? commonStep ?? .day
+    }
+
     /// Whether no single number of seconds gives the periods.
     var hasVaryingPeriods: Bool {
         reader.closedPeriod != nil || lengths.contains { $0?.isEven == false }

@@ -260,7 +260,8 @@ package struct ReadRows {
         }
         guard last.time < end else { return nil }
         // An hour's difference is a change of the clocks.
-        let missedRestart: Bool = last.time == start && value.energy >= last.value
+        let missedRestart: Bool =
+            file.hasPartsOfPeriods && last.time == start && value.energy >= last.value
         let isSamePeriod = last.time.rawValue > begin.rawValue + 3_600 || missedRestart
         // The next value that is back at the level also covers the time of a dip.
         if isSamePeriod, value.energy < last.value {
@@ -369,21 +370,6 @@ package struct ReadRows {
         } catch {
             throw file.reader.problem(place?.column, record, error)
         }
-    }
-}
-
-extension ReadFile {
-    /// The length of a row's window.
-    func step(of device: ExternalID, at time: WrittenTime, isEnd: Bool) -> Step {
-        if let period = reader.closedPeriod { return period }
-        if let interval = reader.options.intervalSeconds { return .seconds(Int(interval)) }
-        if time.precision == .month { return .months(1) }
-        let usual = reader.options.usualSeconds[device].map { Step.seconds(Int($0)) }
-        let own = lengths.isEmpty ? nil : series.position(of: device).flatMap { lengths[$0] }
-        // Distances between midnights were measured on the wall clock.
-        let isDaily = time.isMidnight && own?.common.seconds ?? 0 >= SeriesShape.longRow
-        let place = isDaily ? time.wallSeconds : time.axis
-        return own?.step(at: place, isEnd: isEnd) ?? usual ?? commonStep ?? .day
     }
 }
 

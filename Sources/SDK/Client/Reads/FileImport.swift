@@ -26,7 +26,7 @@ package struct FileImport {
 
     private typealias Group = TaskGroup<(number: Int, Finished)>
 
-    /// A batch takes three round trips, during which the others must keep the node busy.
+    /// A batch takes three or four round trips, during which the others keep the node busy.
     private static let batchesAtOnce = 6
     /// The nonces that all batches may have in use. A quarter of the key's is left to others.
     private static let nonces = Int(LedgerLimits.nonceWindow) * 3 / 4
