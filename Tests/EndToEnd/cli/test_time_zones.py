@@ -42,6 +42,25 @@ class TimeZoneTests(RunningNetwork):
         self.assertEqual(later["accepted"], 12)
         self.assertIn("Africa/Nairobi", later["warning"])
 
+    def counters(self, first_day, values, code):
+        rows = "".join(f"2025-06-{day:02}T00:00:00Z,{value}\n" for day, value in enumerate(values, first_day))
+        return self.submit("Time,Lifetime (Wh)\n" + rows, "--kind", "aggregate", code=code)
+
+    def test_a_wrong_first_counter_does_not_become_the_baseline(self):
+        self.assertEqual(self.counters(1, [2_147_483_647, 5_010, 5_020, 5_040], REFUSED)["refused"], 1)
+        self.assertEqual([energy for _, energy in self.recorded() if energy], [10, 20])
+
+    def test_a_later_file_may_begin_with_the_last_value_before_a_wrap(self):
+        self.counters(1, [9_990_000, 9_993_000], 0)
+        self.counters(3, [9_998_000, 2_000, 6_000, 12_000], REFUSED)
+        self.assertEqual([energy for _, energy in self.recorded() if energy], [3_000, 5_000, 4_000, 6_000])
+
+    def test_a_scale_that_may_be_a_place_is_a_question(self):
+        text = "Date,Thousand Oaks (kWh)\n2025-06-01,40\n2025-06-02,35\n"
+        self.assertIsNone(self.submit(text, code=REFUSED, says="--unit"))
+        self.submit(text, "--unit", "kWh")
+        self.assertEqual([energy for _, energy in self.recorded()], [40_000, 35_000])
+
     def test_hours_in_utc_need_no_option(self):
         summary = self.submit(daylight(1, dawn=3))
         self.assertEqual(summary["readAs"], {"units": ["kWh"], "timeZones": ["UTC"], "values": "energy"})

@@ -84,16 +84,6 @@ struct CounterTests {
     }
 
     @Test(
-        "A wrong first counter does not become the baseline", arguments: [2_147_483_647, 9_999_999])
-    func firstTooHigh(first: Int) throws {
-        let text = rows("Total", from: newYear, [first] + (1...20).map { 5_000 + $0 * 10 })
-        let items = try TestFiles.reads(
-            text, ReadOptions(deviceExternalID: ExternalID("d"), kind: .aggregate))
-        #expect(items.compactMap(\.problem).map(\.line) == [2])
-        #expect(items.compactMap(\.value).first?.nanoWattHours.wattHours.rawValue == 5_010)
-    }
-
-    @Test(
         "A day's counter has restarted only if it goes on from the lower value",
         arguments: [
             ([400, 115, 130, 139, 143, 144], 144), ([0, 0, 0, 130, 139, 144], 144),

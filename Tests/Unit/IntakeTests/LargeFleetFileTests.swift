@@ -27,19 +27,21 @@ struct LargeFleetFileTests {
         #expect(file.doubles.map { "\($0.key) \($0.value)" } == ["late5499 late0"])
     }
 
-    @Test("A late device's counter that begins far too high is refused like an early one's")
+    @Test("A late device's counter that begins asleep is read like an early one's")
     func counters() throws {
         func counters(_ name: String) -> [String] {
-            zip(1...4, [900_000, 10, 20, 30]).map { "\(name),2023-06-0\($0)T18:00:00Z,\($1)" }
+            zip(1...4, [0, 900_010, 900_020, 900_030]).map {
+                "\(name),2023-06-0\($0)T18:00:00Z,\($1)"
+            }
         }
         let others = (0..<10_000).map { "other\($0),2023-06-01T18:00:00Z,5" }
         let text = (["device,timestamp,Total yield (Wh)"] + counters("a") + others + counters("z"))
         var options = ReadOptions()
         options.kind = .aggregate
-        let problems = try TestFiles.reads(text.joined(separator: "\n"), options).compactMap {
-            if case .failure(let problem) = $0 { problem } else { nil }
+        let reads = try TestFiles.reads(text.joined(separator: "\n"), options).compactMap(\.value)
+        for name in ["a", "z"] {
+            let own = reads.filter { $0.externalID.text == name }
+            #expect(own.map(\.nanoWattHours.wattHours.rawValue) == [900_010, 900_020, 900_030])
         }
-        #expect(problems.map(\.line).sorted() == [2, 10_006])
-        #expect(problems.allSatisfy { $0.description.contains("far above") })
     }
 }

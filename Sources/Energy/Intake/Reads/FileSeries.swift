@@ -8,8 +8,6 @@ import Primitives
 package struct FileSeries: Sendable {
     /// What reading a device's single rows needs to know about all of them.
     struct Quirks: Hashable {
-        /// The time of a counter's first value, if that is far above all later ones.
-        var tooHighAt: Int?
         var beginsAsleep = false
         var offsets: [Int: Int] = [:]
         var staleDays: Set<Int> = []
@@ -103,7 +101,6 @@ package struct FileSeries: Sendable {
         for position in 0..<count {
             let survey = self[position]
             let found = Quirks(
-                tooHighAt: survey.beginsTooHigh ? survey.first : nil,
                 beginsAsleep: survey.beginsAsleep, offsets: survey.offsets,
                 staleDays: survey.staleDays)
             if found != Quirks() { quirks[position] = distinct.insert(found).memberAfterInsert }

@@ -136,13 +136,7 @@ package struct ReadRows {
         if let row = rowNearClockChange(value) { return try read(value, record, near: row) }
         if columns.hasWindows || columns.kind != nil || file.kind == .counter {
             guard let read = try windowed(value, record) else { return nil }
-            if file.kind == .counter, let time = file.series.quirks(of: value.device)?.tooHighAt,
-                value.key?.time == time
-            {
-                throw file.reader.problem(
-                    columns.energies.first?.column, record,
-                    ValueProblem(Phrase("the first counter is far above all later ones")))
-            }
+
             // An inverter that sleeps shows 0, from which nothing is counted.
             let isAsleep =
                 file.kind == .counter && read.nanoWattHours.rawValue == 0 && !columns.isConsumption

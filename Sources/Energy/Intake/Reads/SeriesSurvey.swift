@@ -76,9 +76,6 @@ package struct SeriesSurvey: Sendable {
     private var steepest: (value: UInt128, line: Int) = (0, 0)
     /// The line of the first value above 0 that is lower than the one before it.
     private(set) var firstFall: Int?
-    /// The value of the earliest row, and the largest of all others.
-    private var firstValue: UInt128 = 0
-    private var mostOfOthers: UInt128 = 0
     /// The offsets of rows next to a change of the clocks, by their time on the wall clock.
     private(set) var offsets: [Int: Int] = [:]
     /// Days on which a counter first shows the day before, and then falls.
@@ -111,8 +108,6 @@ package struct SeriesSurvey: Sendable {
             rowsWithEnergy += 1
             digest &+= SeriesSurvey.mixed(UInt64(bitPattern: Int64(axis)), UInt64(clamping: value))
         }
-        mostOfOthers = max(mostOfOthers, axis < first ? firstValue : value)
-        if axis < first { firstValue = value }
         if end == nil { edges.add(time) }
         first = min(first, axis)
         last = max(last, axis)
@@ -202,9 +197,6 @@ package struct SeriesSurvey: Sendable {
     package func highestLine(_ kind: ValueKind) -> Int {
         kind == .energy ? highest.line : steepest.line
     }
-
-    /// Whether a counter's first value is far above all later ones, which it would block.
-    var beginsTooHigh: Bool { rows > 2 && firstValue / 2 > mostOfOthers }
 
     /// Two numbers as one in which each of their bits counts (as in SplitMix64).
     private static func mixed(_ one: UInt64, _ other: UInt64) -> UInt64 {

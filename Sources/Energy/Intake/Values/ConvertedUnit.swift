@@ -81,10 +81,18 @@ extension ColumnName {
         return unitTokens.first(where: Self.unreadUnits.contains)
     }
 
+    /// Whether its only scale may be part of a name, as in `Thousand Oaks (kWh)`.
+    private var beginsWithPlaceName: Bool {
+        terms.first.map(Self.scales.contains) == true
+            && !terms.dropFirst().contains(where: Self.scales.contains)
+            && text.prefixMatch(of: /\w+ [A-Z][a-z]{2}/) != nil
+            && !ColumnName([String(text.prefix { !"([".contains($0) })]).statesUnit
+    }
+
     /// A multiple of a unit, which is never read: `0.1 kWh`, `thousand kWh`, `kWh x 10`.
     var scaledUnit: String? {
         guard statesUnit else { return nil }
-        if has(Self.scales), !folded.contains("million btu") { return text }
+        if has(Self.scales), !beginsWithPlaceName, !folded.contains("million btu") { return text }
         guard !numbered.isEmpty else { return nil }
         let patterns: [Regex<Substring>] = [
             /(?i)(?:^|[(\['’x×*\/]|in) ?(?:0[.,]0*1|1[ ,.]?0+|000s?) ?[kmg]?(?:wh|j|btu)/,
@@ -101,6 +109,7 @@ extension ColumnName {
     /// - Parameter isLabel: whether the whole text is meant as a unit.
     func hasUnclearUnit(isLabel: Bool) -> Bool {
         guard statesUnit else { return false }
+        if beginsWithPlaceName { return true }
         if EnergyUnit.allCases.count(where: { has([$0.rawValue]) }) > 1 || text.contains("mWh") {
             return true
         }

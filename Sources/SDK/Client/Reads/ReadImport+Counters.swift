@@ -57,6 +57,33 @@ extension ReadImport {
         }
     }
 
+    /// The ledger would count from a device's very first counter for good, even from a spike.
+    mutating func withoutHighOpenings(_ records: [Intake.ReadRecord]) async throws -> [Intake
+        .ReadRecord]
+    {
+        let series: [[Intake.ReadRecord]] = ReadImport.byDevice(
+            records.filter { $0.kind == .aggregate }
+        )
+        .filter { $0.count > 2 }.map { $0.sorted { $0.end < $1.end } }
+        let suspects: [[Intake.ReadRecord]] = series.filter { rows in
+            let later: UInt64 = rows.dropFirst().map(\.counter.wattHours).reduce(0, max)
+            return later > 0 && rows[0].counter.wattHours / 2 > later
+        }
+        guard !suspects.isEmpty else { return records }
+        let baselines: [ExternalID: Counter] = try await baselines(of: suspects.flatMap(\.self))
+        var refused: Set<Intake.ReadRecord.Place> = []
+        for rows in suspects where baselines[rows[0].externalID] == nil {
+            let reason = Phrase(
+                """
+                The first counter is far above all later ones, so the energy from {start} to {end} \
+                is left out. Send its true amount with a start and an end.
+                """, ["start": rows[0].end, "end": rows[1].end])
+            report.refuse(rows[0], ImportProblem(reason))
+            refused.insert(rows[0].place)
+        }
+        return records.filter { !refused.contains($0.place) }
+    }
+
     /// Only the devices that have any.
     mutating func darkJumps(in records: [Intake.ReadRecord]) async throws -> [ExternalID: Set<
         Timestamp

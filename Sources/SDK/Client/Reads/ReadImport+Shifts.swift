@@ -122,7 +122,7 @@ extension ReadImport {
             found.old.map {
                 $0.row.start..<$0.row.end
             }
-                + records.map { ($0.start ?? $0.end)..<$0.end })
+                + records.map { min($0.start ?? $0.end, $0.end)..<$0.end })
         let old: [RecordedReads.Read] = reads.filter {
             !times.isDisjoint(RangeSet($0.row.start..<$0.row.end))
         }.sorted { $0.row.start < $1.row.start }

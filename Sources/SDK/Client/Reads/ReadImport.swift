@@ -136,6 +136,7 @@ package struct ReadImport: Sendable {
         var rows: [Intake.ReadRecord] = try await withoutKnownCounters(records)
         var known: Set<Intake.ReadRecord> = .init(records.filter { $0.kind == .aggregate })
         if !known.isEmpty { known.subtract(rows) }
+        rows = try await withoutHighOpenings(rows)
         let jumps: [ExternalID: Set<Timestamp>] = try await darkJumps(in: records)
         let doubtful: [Intake.ReadRecord] = try await doubtfulCounters(
             among: rows, darkJumps: jumps)
