@@ -14,7 +14,7 @@ RUN apt-get update -q \
     && apt-get install -q -y --no-install-recommends \
         libsodium-dev libssl-dev libsqlite3-dev libqrencode-dev libminizip-dev libexpat1-dev \
         libzxcvbn-dev libturbojpeg0-dev libexif-dev libp11-kit-dev \
-        libcmark-gfm-dev libcmark-gfm-extensions-dev \
+        libcmark-gfm-dev libcmark-gfm-extensions-dev zlib1g-dev \
         pkg-config build-essential debhelper python3 \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
@@ -37,7 +37,7 @@ RUN --mount=type=bind,from=package,target=/package \
         --shell /usr/sbin/nologin drec \
     && apt-get update -q \
     && DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends \
-        -o 'Dpkg::Options::=--path-include=/usr/share/doc/drec/*' /package/drec_*.deb \
+        -o 'Dpkg::Options::=--path-include=/usr/share/doc/drec/*' /package/drec_*.deb msmtp \
     && rm -rf /var/lib/apt/lists/* \
     && install -d -o drec -g drec -m 0700 /var/lib/found
 COPY Docker/ready /usr/local/bin/drec-ready
@@ -48,6 +48,8 @@ WORKDIR /var/lib/drec
 VOLUME /var/lib/drec
 # Inside the container's network; what is published is the operator's choice.
 ENV DREC_NODE_PUBLIC_HOST=0.0.0.0 DREC_NODE_MEMBER_HOST=0.0.0.0 DREC_NODE_PEER_HOST=0.0.0.0
+# Large imports use temporary files, and /tmp is memory in a read-only container.
+ENV TMPDIR=/var/lib/drec
 # Public queries and pages; what members submit; the other members' nodes.
 EXPOSE 8080 8081 7600
 # A long chain takes a while to load.

@@ -1,7 +1,7 @@
 # One member's machine: an authority that speaks only to peers, and an observer beside it that serves
 # the portal, the pages and the APIs. The manual's page Containers says how to create the two nodes.
 #
-#     DREC_AUTHORITY=south docker compose -f Docker/member.yaml up --detach
+#     DREC_NODE_PORTAL_ADDRESS=https://portal.south.example docker compose -f Docker/member.yaml up --detach
 name: drec-member
 
 x-node: &node
@@ -22,15 +22,16 @@ services:
       # Not even the observer's container reaches these two ports.
       DREC_NODE_PUBLIC_HOST: 127.0.0.1
       DREC_NODE_MEMBER_HOST: 127.0.0.1
-      DREC_NODE_OBSERVERS: /var/lib/drec/observers
-      DREC_NODE_PROFILE_READERS: /var/lib/drec/own-observer
+      # Its container has ports of its own, and the health check asks the usual one.
+      DREC_NODE_PUBLIC_PORT: "8080"
+      DREC_NODE_MEMBER_PORT: "8081"
     volumes: ["/srv/drec:/var/lib/drec"]
     ports: ["7600:7600"]
 
   observer:
     <<: *node
     environment:
-      DREC_NODE_PROFILES_FROM: ${DREC_AUTHORITY:?the name of your authority}
+      DREC_NODE_PORTAL_ADDRESS: ${DREC_NODE_PORTAL_ADDRESS:?the HTTPS address of your portal}
       DREC_NODE_PORTAL_HOST: 0.0.0.0
       DREC_NODE_PORTAL_PORT: "8082"
     volumes: ["/srv/drec-observer:/var/lib/drec"]

@@ -50,7 +50,7 @@ missing_libraries() {
     missing_commands pkg-config:pkg-config git:git
     for pair in libsodium:libsodium-dev libcrypto:libssl-dev sqlite3:libsqlite3-dev libqrencode:libqrencode-dev \
         minizip:libminizip-dev expat:libexpat1-dev libturbojpeg:libturbojpeg0-dev libexif:libexif-dev \
-        p11-kit-1:libp11-kit-dev libcmark-gfm:libcmark-gfm-dev; do
+        p11-kit-1:libp11-kit-dev libcmark-gfm:libcmark-gfm-dev zlib:zlib1g-dev; do
         pkg-config --exists "${pair%:*}" 2>/dev/null || echo "${pair#*:}"
     done
     # These have no file for pkg-config.

@@ -9,26 +9,16 @@ expect_balance() {
     grep -qx "$2 EDM" "$work/balance" || { echo "$1 should have $2 EDM" >&2; exit 1; }
 }
 
-# $1 and $2 are the buyer's account and key file, $3 and $4 the auditor's. Leaves the options by which the school and
-# the operator sign in the arrays school and operator.
+# $1 and $2 are the buyer's account and key file, $3 and $4 the auditor's. Leaves the options by which the school signs
+# in the array school.
 tell_school_month() {
     local files="$root/Network/Sample/School" buyer=(--account "$1" --key "$2")
     local auditor=(--account "$3" --key "$4") initiative=(--account A1 --key "$net/keys/initiative.key")
-    local registrar project evidence offer eacs
+    local project evidence offer eacs
 
     step "A school in New Jersey wants official certificates: an auditor and a metering operator will vouch for its energy"
     register --kind developer --name "Lincoln School" --country USA --new-key "$net/keys/school.key" "${initiative[@]}"
     school=(--account "$registered" --key "$net/keys/school.key")
-    register --kind metering-operator --name "Garden State Meters" --country USA \
-        --new-key "$net/keys/operator.key" "${initiative[@]}"
-    operator=(--account "$registered" --key "$net/keys/operator.key")
-    register --kind registry --name "Certificate Registry" --country USA \
-        --new-key "$net/keys/registrar.key" "${initiative[@]}"
-    registrar=(--account "$registered" --key "$net/keys/registrar.key")
-    say programme set "$root/Genesis/programmes.csv" --only 3 --registrar "${registrar[1]}" "${initiative[@]}"
-    say attestor allow "${auditor[1]}" "${initiative[@]}"
-    say attestor allow "${operator[1]}" "${initiative[@]}"
-    say units create 500000000 --yes "${initiative[@]}"
     say units send 200 --yes --to "${buyer[1]}" "${initiative[@]}"
 
     step "The roof feeds a project of the programme"

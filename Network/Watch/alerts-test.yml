@@ -22,6 +22,9 @@ tests:
       - {series: 'drec_troubles{instance="a",kind="source"}', values: "0x2000"}
       - {series: 'drec_troubles{instance="a",kind="backup"}', values: "0x2000"}
       - {series: 'drec_troubles{instance="a",kind="documents"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="ownAuthority"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="haltingChange"}', values: "0x2000"}
+      - {series: 'drec_troubles{instance="a",kind="memberSuspended"}', values: "0x2000"}
       - {series: 'drec_troubles{instance="a",kind="settings"}', values: "0x2000"}
       # Seen days ago and dealt with.
       - {series: 'drec_consensus_evidence_total{instance="a"}', values: "2x2000"}
@@ -48,6 +51,9 @@ tests:
       - {series: 'drec_troubles{instance="b",kind="source"}', values: "1x2000"}
       - {series: 'drec_troubles{instance="b",kind="backup"}', values: "1x2000"}
       - {series: 'drec_troubles{instance="b",kind="documents"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="ownAuthority"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="haltingChange"}', values: "1x2000"}
+      - {series: 'drec_troubles{instance="b",kind="memberSuspended"}', values: "1x2000"}
       - {series: 'drec_troubles{instance="b",kind="settings"}', values: "1x2000"}
       # The first one ever: the series begins with it.
       - {series: 'drec_consensus_evidence_total{instance="b"}', values: "_x1000 1x1000"}
@@ -74,6 +80,9 @@ tests:
           - {labels: '{alertname="DrecSourceFails"}', value: 1}
           - {labels: '{alertname="DrecBackupMissing"}', value: 1}
           - {labels: '{alertname="DrecDocumentsNotCopied"}', value: 1}
+          - {labels: '{alertname="DrecOwnAuthorityFails"}', value: 1}
+          - {labels: '{alertname="DrecChangeWouldHalt"}', value: 1}
+          - {labels: '{alertname="DrecMemberSuspended"}', value: 1}
           - {labels: '{alertname="DrecSettingMissing"}', value: 1}
   - name: a node that is gone
     interval: 1m

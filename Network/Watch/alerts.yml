@@ -143,6 +143,27 @@ groups:
         annotations:
           summary: "Only {{ $labels.instance }} has some private documents"
           do: "Other members must be connected, up to date and have room"
+      - alert: DrecOwnAuthorityFails
+        expr: drec_troubles{kind="ownAuthority"} > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "The authority behind {{ $labels.instance }} does not work"
+          do: "drec node status says why"
+      - alert: DrecChangeWouldHalt
+        expr: drec_troubles{kind="haltingChange"} > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "An open change of the authorities would stop the network"
+          do: "drec node status names the nodes to start, and the change to cancel"
+      - alert: DrecMemberSuspended
+        expr: drec_troubles{kind="memberSuspended"} > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "A member's account is suspended"
+          do: "Reinstate it or remove its seat: the manual's page Lost-members"
       - alert: DrecSettingMissing
         expr: drec_troubles{kind="settings"} > 0
         for: 1h

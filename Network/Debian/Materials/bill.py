@@ -43,8 +43,9 @@ def metadata(program: Path, installed: Path, toolchain: Toolchain) -> Table:
     about = output(program, "--version")
     return {
         "timestamp": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(int(os.environ["SOURCE_DATE_EPOCH"]))),
+        "authors": [{"name": "The developers of drec"}],
         "lifecycles": [{"phase": "build"}],
-        "tools": {"components": [{"type": "application", "name": "swift", "version": toolchain.version}]},
+        "tools": {"components": [toolchain.as_cyclonedx()]},
         "component": {
             "type": "application",
             "bom-ref": "drec",

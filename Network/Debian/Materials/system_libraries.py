@@ -1,5 +1,6 @@
 """The libraries that come from the machine that builds: Swift's runtime and Debian's packages."""
 
+import hashlib
 import json
 import os
 import platform
@@ -25,6 +26,22 @@ class Toolchain:
         self.tag: str = info["swiftCompilerTag"]
         self.version = self.tag.removeprefix("swift-").removesuffix("-RELEASE")
         self.folder = Path(info["paths"]["runtimeResourcePath"]).parents[1]
+
+    def as_cyclonedx(self) -> Table:
+        """One version has a download for each distribution, and each gives other bytes."""
+        compiler = self.folder / "bin/swift-frontend"
+        digest = hashlib.sha256()
+        for path in [compiler, *sorted(self.folder.glob("lib/swift_static/linux/*.a"))]:
+            with path.open("rb") as file:
+                digest.update(hashlib.file_digest(file, "sha256").digest())
+        systems = re.findall(r"GCC: \((.+?)\)", output("readelf", "--string-dump=.comment", compiler))
+        return {
+            "type": "application",
+            "name": "swift",
+            "version": self.version,
+            "description": f"{self.tag}, built on the system of GCC ({', '.join(systems)})",
+            "hashes": [{"alg": "SHA-256", "content": digest.hexdigest()}],
+        }
 
     def has(self, library: str) -> bool:
         return (self.folder / "lib/swift/linux" / library).exists()

@@ -55,6 +55,7 @@ extension AnyAction {
         case .offer(let action): MarketActions.offer.of(action)
         case .withdrawOffer(let action): MarketActions.withdraw.of(action)
         case .buy(let action): MarketActions.buy.of(action)
+        case .commentOnProposal(let action): AuthorityActions.comment.of(action)
         case .setRate(let action): MarketActions.setRate.of(action)
         case .transferUnits(let action): MarketActions.transfer.of(action)
         case .extendOffer(let action): MarketActions.extend.of(action)

@@ -44,6 +44,7 @@ extension PeerMessage {
         case .fetchDocument(let bytes): self = .documentRequest(try reader.filled(bytes))
         case .documentChunk(let bytes): self = .documentChunk(try reader.filled(bytes))
         case .documentCopy(let bytes): self = .documentCopy(try reader.filled(bytes))
+        case .memberReport(let bytes): self = .memberReport(bytes)
         case nil: throw .unknownKind
         }
     }
@@ -56,8 +57,8 @@ extension PeerMessage {
         case 9 << 3 | 2: ConsensusLimits.runBytes
         // Two bytes of tag, from number 16 on: 20, length-delimited.
         case 0xa2: ConsensusLimits.transactionsBytes
-        // And 31, 37 and 38.
-        case 0xfa, 0xaa, 0xb2: ConsensusLimits.profileBytes
+        // And 31, and 37 to 39.
+        case 0xfa, 0xaa, 0xb2, 0xba: ConsensusLimits.profileBytes
         default: ConsensusLimits.messageBytes
         }
     }
@@ -163,8 +164,11 @@ private struct FieldReader {
         case .finalize: kind = .finalize
         default: throw .range("kind")
         }
+        // An authority that resumes in an epoch's first view says so by naming view 0.
+        let isConfession: Bool = kind == .finalize && fetch.view == 0
         return CertificateKey(
-            epoch: Epoch(fetch.epoch), view: try view(fetch.view), kind: kind)
+            epoch: Epoch(fetch.epoch), view: try isConfession ? View(0) : view(fetch.view),
+            kind: kind)
     }
 
     func query(_ query: ProtoFetchBlocks) throws(PeerMessageError) -> BlockQuery {

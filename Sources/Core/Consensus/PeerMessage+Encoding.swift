@@ -47,6 +47,7 @@ extension PeerMessage {
         case .documentRequest(let bytes): message.fetchDocument = bytes
         case .documentChunk(let bytes): message.documentChunk = bytes
         case .documentCopy(let bytes): message.documentCopy = bytes
+        case .memberReport(let bytes): message.memberReport = bytes
         case .erasures(let bytes): message.erasures = bytes
         case .erase(let bytes): message.erase = bytes
         }

@@ -27,6 +27,8 @@ package enum PeerMessage: Hashable, Sendable {
     case documentChunk(Data)
     /// A request about the second copy of a document; not looked at.
     case documentCopy(Data)
+    /// An authority's health, observers and addresses; not looked at.
+    case memberReport(Data)
 
     /// The part that a machine takes, nil for its driver's messages.
     package var consensus: ConsensusMessage? {
@@ -37,7 +39,8 @@ package enum PeerMessage: Hashable, Sendable {
         case .hello(let hello): .hello(hello)
         case .fetch(let key): .fetch(key)
         case .fetchBlocks, .blocks, .cosign, .transactions, .profileQuestion, .profileAnswer,
-            .erasureQuestion, .erasures, .erase, .documentRequest, .documentChunk, .documentCopy:
+            .erasureQuestion, .erasures, .erase, .documentRequest, .documentChunk, .documentCopy,
+            .memberReport:
             nil
         }
     }

@@ -53,6 +53,8 @@ package enum LedgerLimits {
     /// The same for each member, under shared control.
     package static let authorityChangesPerMember: Int = 4
     package static let proposalsPerMember: Int = 256
+    /// The length of a member's reason for or against a proposal.
+    package static let reasonBytes: Int = 1_000
     /// From the end of a proposal's notice until it expires.
     package static let votingSeconds: UInt64 = 30 * 86_400
     /// How long one member's suspension lasts, and how long it cannot repeat it afterwards.

@@ -13,7 +13,7 @@ extension ReplicaMachine.Event {
         switch message {
         case .fetchBlocks(let query): self = .asked(query, by: peer)
         case .cosign, .transactions, .profileQuestion, .profileAnswer, .erasureQuestion,
-            .erasures, .erase, .documentRequest, .documentChunk, .documentCopy:
+            .erasures, .erase, .documentRequest, .documentChunk, .documentCopy, .memberReport:
             return nil
         case .blocks(let run):
             var finalization: Verified<ConsensusMessage>?

@@ -175,7 +175,7 @@ extension ReplicaMachine {
         switch message {
         case .fetchBlocks: return .check
         case .cosign, .transactions, .profileQuestion, .profileAnswer, .erasureQuestion,
-            .erasures, .erase, .documentRequest, .documentChunk, .documentCopy:
+            .erasures, .erase, .documentRequest, .documentChunk, .documentCopy, .memberReport:
             return .hear(nil)
         case .blocks(let run):
             guard let finalization = run.finalization else {

@@ -91,7 +91,7 @@ extension ProtoTransactionBody {
         case .reduceOffer: .fifth
         case .recall: .ninth
         case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
-            .recordClaim, .setRate, .inspect:
+            .recordClaim, .setRate, .inspect, .commentOnProposal:
             nil
         }
     }
@@ -125,7 +125,7 @@ extension ProtoTransactionBody {
         case .recall(let action):
             action.step == .open
                 ? .ownRole(.attesting) : action.step == .replace ? .role(.trading) : nil
-        case .setRate, .inspect: nil
+        case .setRate, .inspect, .commentOnProposal: nil
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,

@@ -195,6 +195,15 @@ package nonisolated struct ProtoPeerMessage: Sendable {
     set {message = .documentCopy(newValue)}
   }
 
+  /// a MemberReport; only to programs that know rules 10
+  package var memberReport: Data {
+    get {
+      if case .memberReport(let v)? = message {return v}
+      return Data()
+    }
+    set {message = .memberReport(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Message: Equatable, Sendable {
@@ -225,6 +234,8 @@ package nonisolated struct ProtoPeerMessage: Sendable {
     case documentChunk(Data)
     /// a canonical CopyRequest
     case documentCopy(Data)
+    /// a MemberReport; only to programs that know rules 10
+    case memberReport(Data)
 
   }
 
@@ -496,7 +507,7 @@ fileprivate nonisolated let _protobuf_package = "drec.v1"
 
 nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".PeerMessage"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}vote\0\u{1}notarization\0\u{1}nullification\0\u{1}finalization\0\u{1}hello\0\u{3}fetch_certificate\0\u{3}fetch_blocks\0\u{1}blocks\0\u{1}cosign\0\u{2}\u{a}transactions\0\u{4}\u{a}fetch_profile\0\u{1}profile\0\u{3}fetch_erasures\0\u{1}erasures\0\u{1}erase\0\u{3}fetch_document\0\u{4}\u{2}document_chunk\0\u{3}document_copy\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}vote\0\u{1}notarization\0\u{1}nullification\0\u{1}finalization\0\u{1}hello\0\u{3}fetch_certificate\0\u{3}fetch_blocks\0\u{1}blocks\0\u{1}cosign\0\u{2}\u{a}transactions\0\u{4}\u{a}fetch_profile\0\u{1}profile\0\u{3}fetch_erasures\0\u{1}erasures\0\u{1}erase\0\u{3}fetch_document\0\u{4}\u{2}document_chunk\0\u{3}document_copy\0\u{3}member_report\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -711,6 +722,14 @@ nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
           self.message = .documentCopy(v)
         }
       }()
+      case 39: try {
+        var v: Data?
+        try decoder.decodeSingularBytesField(value: &v)
+        if let v = v {
+          if self.message != nil {try decoder.handleConflictingOneOf()}
+          self.message = .memberReport(v)
+        }
+      }()
       default: break
       }
     }
@@ -797,6 +816,10 @@ nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
     case .documentCopy?: try {
       guard case .documentCopy(let v)? = self.message else { preconditionFailure() }
       try visitor.visitSingularBytesField(value: v, fieldNumber: 38)
+    }()
+    case .memberReport?: try {
+      guard case .memberReport(let v)? = self.message else { preconditionFailure() }
+      try visitor.visitSingularBytesField(value: v, fieldNumber: 39)
     }()
     case nil: break
     }

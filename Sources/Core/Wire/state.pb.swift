@@ -1232,6 +1232,25 @@ package nonisolated struct ProtoAuthorityChangeValue: Sendable {
   /// under shared control; 0 stands for the initiative
   package var proposer: UInt64 = 0
 
+  package var comments: [ProtoProposalComment] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A member's latest reason for or against a proposal.
+package nonisolated struct ProtoProposalComment: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var account: UInt64 = 0
+
+  package var against: Bool = false
+
+  package var reason: String = String()
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1270,6 +1289,8 @@ package nonisolated struct ProtoProposalValue: Sendable {
 
   /// 0: open
   package var ended: UInt64 = 0
+
+  package var comments: [ProtoProposalComment] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3414,7 +3435,7 @@ nonisolated extension ProtoAuthoritySetValue: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".AuthorityChangeValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}effective\0\u{1}changes\0\u{1}status\0\u{1}approvals\0\u{1}boundary\0\u{1}epoch\0\u{1}refusal\0\u{1}proposer\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}effective\0\u{1}changes\0\u{1}status\0\u{1}approvals\0\u{1}boundary\0\u{1}epoch\0\u{1}refusal\0\u{1}proposer\0\u{1}comments\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3430,6 +3451,7 @@ nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftPro
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.epoch) }()
       case 7: try { try decoder.decodeSingularUInt32Field(value: &self.refusal) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.proposer) }()
+      case 9: try { try decoder.decodeRepeatedMessageField(value: &self.comments) }()
       default: break
       }
     }
@@ -3460,6 +3482,9 @@ nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftPro
     if self.proposer != 0 {
       try visitor.visitSingularUInt64Field(value: self.proposer, fieldNumber: 8)
     }
+    if !self.comments.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.comments, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3472,6 +3497,47 @@ nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftPro
     if lhs.epoch != rhs.epoch {return false}
     if lhs.refusal != rhs.refusal {return false}
     if lhs.proposer != rhs.proposer {return false}
+    if lhs.comments != rhs.comments {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoProposalComment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ProposalComment"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}against\0\u{1}reason\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.against) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 1)
+    }
+    if self.against != false {
+      try visitor.visitSingularBoolField(value: self.against, fieldNumber: 2)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoProposalComment, rhs: ProtoProposalComment) -> Bool {
+    if lhs.account != rhs.account {return false}
+    if lhs.against != rhs.against {return false}
+    if lhs.reason != rhs.reason {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -3479,7 +3545,7 @@ nonisolated extension ProtoAuthorityChangeValue: SwiftProtobuf.Message, SwiftPro
 
 nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ProposalValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposer\0\u{1}body\0\u{1}status\0\u{1}approvals\0\u{1}opens\0\u{1}expires\0\u{1}emergency\0\u{1}ended\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposer\0\u{1}body\0\u{1}status\0\u{1}approvals\0\u{1}opens\0\u{1}expires\0\u{1}emergency\0\u{1}ended\0\u{1}comments\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3495,6 +3561,7 @@ nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.expires) }()
       case 7: try { try decoder.decodeSingularBoolField(value: &self.emergency) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.ended) }()
+      case 9: try { try decoder.decodeRepeatedMessageField(value: &self.comments) }()
       default: break
       }
     }
@@ -3529,6 +3596,9 @@ nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.ended != 0 {
       try visitor.visitSingularUInt64Field(value: self.ended, fieldNumber: 8)
     }
+    if !self.comments.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.comments, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3541,6 +3611,7 @@ nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.expires != rhs.expires {return false}
     if lhs.emergency != rhs.emergency {return false}
     if lhs.ended != rhs.ended {return false}
+    if lhs.comments != rhs.comments {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

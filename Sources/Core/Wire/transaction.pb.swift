@@ -1282,6 +1282,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .setRate(newValue)}
   }
 
+  package var commentOnProposal: ProtoCommentOnProposal {
+    get {
+      if case .commentOnProposal(let v)? = _storage._action {return v}
+      return ProtoCommentOnProposal()
+    }
+    set {_uniqueStorage()._action = .commentOnProposal(newValue)}
+  }
+
   /// Registration, 40 to 69. Reserved by later rules: 51.
   package var registerAccount: ProtoRegisterAccount {
     get {
@@ -1649,6 +1657,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case setAttestor(ProtoSetAttestor)
     case suspendDevice(ProtoSuspendDevice)
     case setRate(ProtoSetRate)
+    case commentOnProposal(ProtoCommentOnProposal)
     /// Registration, 40 to 69. Reserved by later rules: 51.
     case registerAccount(ProtoRegisterAccount)
     case changeKeys(ProtoChangeKeys)
@@ -2078,6 +2087,24 @@ package nonisolated struct ProtoWithdrawAuthorityChange: Sendable {
   // methods supported on all messages.
 
   package var change: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A member's public reason for or against a proposal or a change of the authorities. It replaces the member's earlier one.
+package nonisolated struct ProtoCommentOnProposal: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var proposal: UInt64 = 0
+
+  /// a no, which withdraws the member's approval
+  package var against: Bool = false
+
+  package var reason: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3795,7 +3822,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{4}\u{a}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{4}\u{c}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{3}comment_on_proposal\0\u{4}\u{9}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{4}\u{c}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -4045,6 +4072,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
           if let v = v {
             if hadOneofValue {try decoder.handleConflictingOneOf()}
             _storage._action = .setRate(v)
+          }
+        }()
+        case 31: try {
+          var v: ProtoCommentOnProposal?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .commentOnProposal(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .commentOnProposal(v)
           }
         }()
         case 40: try {
@@ -4702,6 +4742,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .setRate?: try {
         guard case .setRate(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 30)
+      }()
+      case .commentOnProposal?: try {
+        guard case .commentOnProposal(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 31)
       }()
       case .registerAccount?: try {
         guard case .registerAccount(let v)? = _storage._action else { preconditionFailure() }
@@ -5607,6 +5651,46 @@ nonisolated extension ProtoWithdrawAuthorityChange: SwiftProtobuf.Message, Swift
 
   package static func ==(lhs: ProtoWithdrawAuthorityChange, rhs: ProtoWithdrawAuthorityChange) -> Bool {
     if lhs.change != rhs.change {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoCommentOnProposal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".CommentOnProposal"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}against\0\u{1}reason\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.proposal) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.against) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.proposal != 0 {
+      try visitor.visitSingularUInt64Field(value: self.proposal, fieldNumber: 1)
+    }
+    if self.against != false {
+      try visitor.visitSingularBoolField(value: self.against, fieldNumber: 2)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoCommentOnProposal, rhs: ProtoCommentOnProposal) -> Bool {
+    if lhs.proposal != rhs.proposal {return false}
+    if lhs.against != rhs.against {return false}
+    if lhs.reason != rhs.reason {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -19,6 +19,11 @@ package struct NodeTrouble: Equatable, Sendable {
         case fewAuthorities
         /// Enough authorities are there, and one or more are not.
         case authorityAway
+        /// An observer's own authority is away or does not work.
+        case ownAuthority
+        /// An open change of the authorities would leave no quorum.
+        case haltingChange
+        case memberSuspended
         case clock
         case disk
         /// A file of the node is damaged or missing.

@@ -14,6 +14,10 @@ package struct OperationStatus: Sendable {
     package var disk = Disk()
     /// Connected peers that are no authorities.
     package var observerCount = 0
+    /// The TLS keys of the nodes that run; nil on an observer that hears of no newcomers.
+    package var running: [PublicKey]?
+    /// Whether an authority has refused this node's key.
+    package var isRefused: Bool = false
     /// How far the last leader's clock was ahead of this node's, in milliseconds: the time of its
     /// proposal less the time of its arrival. Nil before the first one of another authority.
     package var clockOffsetMilliseconds: Int64?

@@ -62,16 +62,16 @@ package struct DRECNode: Sendable {
         let checked = CheckedTransactions()
         let signers = KnownSigners()
         let admission = Admission(shares: shares, store: store, time: environment.time)
-        health = NodeHealth(uptime: environment.uptime)
-        health.whenStopping { [deadlines = inbox.deadlines] in
-            deadlines.shorten(to: .milliseconds(limits.stopMilliseconds))
-        }
+        health = Self.health(environment, inbox, limits)
+        let voter: PublicKey? = authority == nil ? nil : peers?.tlsKey.publicKey
+        health.members.identify(authority: voter, source: audience.source)
+
         let exchange = ProfileExchange(network: genesis.hash, store: store, profiles: profiles)
         let (questions, shelf, mailbox) = (ProfileQuestions(), CosignatureShelf(), ErasureMailbox())
         let reception = Reception(
             network: genesis.hash, inbox: inbox, checked: checked, store: store,
             questions: questions, shelf: shelf, erasures: mailbox, audience: audience,
-            admission: admission, logger: logger)
+            admission: admission, reports: health.members, logger: logger)
         documentMailbox = reception.documents
         peering = try peers.map {
             try DRECNode.peering(
@@ -124,6 +124,16 @@ package struct DRECNode: Sendable {
         (gateway.documents, gateway.market) = (vault, market)
         return DocumentService(
             vault: vault, market: market, keeper: CopyKeeper(vault), logger: logger)
+    }
+
+    private static func health(_ environment: NodeEnvironment, _ inbox: Inbox, _ limits: NodeLimits)
+        -> NodeHealth
+    {
+        let health: NodeHealth = .init(uptime: environment.uptime)
+        health.whenStopping { [deadlines = inbox.deadlines] in
+            deadlines.shorten(to: .milliseconds(limits.stopMilliseconds))
+        }
+        return health
     }
 
     private static func peering(

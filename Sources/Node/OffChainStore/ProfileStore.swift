@@ -51,8 +51,8 @@ package struct ProfileStore: Sendable {
 
     private static var configuration: Configuration {
         var configuration = Configuration()
-        // The node's own check for damage locks the file from another connection.
-        configuration.busyMode = .timeout(2)
+        // Backups and the node's own check for damage lock the file from another connection.
+        configuration.busyMode = .timeout(10)
         configuration.prepareDatabase { db in
             // Erased values must not survive in free pages.
             try db.execute(sql: "PRAGMA secure_delete = ON")

@@ -58,7 +58,7 @@ extension RegistryError: CustomStringConvertible {
     package var description: String {
         switch self {
         case .full: "the disk is full"
-        case .locked: "another process holds the profile database"
+        case .locked: "another process holds registry.sqlite or documents.sqlite"
         case .newer: "the file was written by a newer version of drec: install that one again"
         case .unreadable(let reason):
             "the profile database cannot be read or written: \(reason); "

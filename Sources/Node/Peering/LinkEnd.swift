@@ -88,6 +88,12 @@ package enum LinkEnd: Error, Hashable, Sendable {
         }
     }
 
+    /// Whether the other side does not admit this node's key. It says so with a TLS alert.
+    package var isRefusal: Bool {
+        if case .handshake(let text) = self { return text.contains("ALERT_CERTIFICATE_UNKNOWN") }
+        return self == .farewell(.removed)
+    }
+
     /// Whether the other side broke the protocol, which costs it a ban.
     var isOffence: Bool {
         switch self {

@@ -9,6 +9,7 @@ final class LinkTable: Sendable {
         var links: [LinkID: Link] = [:]
         var listening: PeerAddress?
         var isStopped = false
+        var nextRefusalLog: UInt64 = 0
     }
 
     /// A connection to be made.
@@ -57,6 +58,16 @@ final class LinkTable: Sendable {
             case .heartbeat(let id): links[id]?.queueHeartbeat()
             }
             return nil
+        }
+    }
+
+    /// Anybody can present any number of keys, so only one refusal in ten seconds is logged.
+    func mayLogRefusal() -> Bool {
+        let now: UInt64 = environment.uptime()
+        return state.withLock { state in
+            guard now >= state.nextRefusalLog else { return false }
+            state.nextRefusalLog = now + 10_000
+            return true
         }
     }
 

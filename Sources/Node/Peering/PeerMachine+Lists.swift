@@ -2,11 +2,12 @@ package import Primitives
 
 /// Who belongs to the network, and who is punished.
 extension PeerMachine {
-    /// Replaces the members. Connections to keys that lost their place end, and an address that
+    /// Replaces the members. Connections to keys whose role changes end, and an address that
     /// changed is dialled at the next occasion.
     package mutating func setMembers(_ list: [Peer], now: UInt64) -> [Instruction] {
         let before = members
         members = [:]
+        suggested = []
         isMember = list.contains { $0.key == own }
         for peer in list where peer.key != own { members[peer.key] = .some(peer.address) }
         for (key, address) in members where before[key] != .some(address) {
@@ -16,9 +17,23 @@ extension PeerMachine {
                 $0.backOff.reset()
             }
         }
-        let instructions = removeUnlisted()
+        var instructions: [Instruction] = removeUnlisted()
+        // A connection keeps the rights and the frame limit with which it began.
+        for (id, link) in links.sorted(by: { $0.key < $1.key }) where link.isJoined {
+            guard let key = link.key, (before[key] == nil) != (members[key] == nil) else {
+                continue
+            }
+            instructions += close(id, .replaced)
+        }
         forgetStrangers(now: now)
         return instructions
+    }
+
+    /// Gives a member an address, unless the operator has given it one.
+    package mutating func suggest(_ address: PeerAddress, for key: PublicKey) {
+        guard members[key] == .some(nil) || suggested.contains(key) else { return }
+        members[key] = .some(address)
+        suggested.insert(key)
     }
 
     package mutating func setObservers(_ policy: ObserverPolicy, now: UInt64) -> [Instruction] {

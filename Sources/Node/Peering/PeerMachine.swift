@@ -77,6 +77,8 @@ package struct PeerMachine {
     var members: [PublicKey: PeerAddress?] = [:]
     /// Whether this node is one of them.
     var isMember = false
+    /// The members whose address another member has supplied.
+    var suggested: Set<PublicKey> = []
     var observers: ObserverPolicy
     var links: [LinkID: LinkRecord] = [:]
     var peers: [PublicKey: PeerRecord] = [:]

@@ -70,9 +70,14 @@ extension PeeringService {
             id: id, isDialed: false, channel: channel, writer: thread.writer,
             limits: configuration.limits)
         do {
-            let table = table
-            try equip(
-                link, expecting: { key in table.read { machine, _ in machine.listens(to: key) } })
+            try equip(link) { [table, logger] key in
+                if table.read({ machine, _ in machine.listens(to: key) }) { return true }
+                if table.mayLogRefusal() {
+                    logger.info(
+                        "refused an observer that is not listed", metadata: ["peer": "\(key)"])
+                }
+                return false
+            }
         } catch {
             table.ended(id, .closed("\(error)"))
             throw error

@@ -86,6 +86,13 @@ package struct PeeringService: Service {
         table.step { machine, now, _ in machine.setMembers(members, now: now) }
     }
 
+    package func suggest(_ address: PeerAddress, for key: PublicKey) {
+        table.step { machine, _, _ in
+            machine.suggest(address, for: key)
+            return []
+        }
+    }
+
     package func setObservers(_ policy: ObserverPolicy) {
         table.step { machine, now, _ in machine.setObservers(policy, now: now) }
     }

@@ -105,6 +105,8 @@ package struct Signer: Sendable {
                 let receipt: FinalReceipt = try await send(bytes, itemsOf: list)
                 if let proposal = receipt.proposal { ProposalLog.current?.add(proposal) }
                 return receipt
+            } catch let repeated as AlreadyProposed {
+                return try await client.receipt(ofRepeated: repeated.number)
             } catch let taken as NonceTaken {
                 tries += 1
                 guard tries < Signer.tries else { throw taken.failure }
@@ -126,7 +128,7 @@ package struct Signer: Sendable {
             journal.noteDecided([signed.id])
             return receipt
         } catch {
-            if error is NonceTaken || error is ItemRefused
+            if error is NonceTaken || error is AlreadyProposed || error is ItemRefused
                 || (error as? ClientFailure)?.isRefusal == true
             {
                 try await journal.discard(signed)

@@ -48,6 +48,9 @@ static const unsigned char devices_md[] = {
 static const unsigned char events_md[] = {
 #embed "../../Manual/Events.md"
 };
+static const unsigned char first_day_md[] = {
+#embed "../../Manual/First-day.md"
+};
 static const unsigned char glossary_md[] = {
 #embed "../../Manual/Glossary.md"
 };
@@ -89,6 +92,9 @@ static const unsigned char reproducible_builds_md[] = {
 };
 static const unsigned char translating_md[] = {
 #embed "../../Manual/Internals/Translating.md"
+};
+static const unsigned char lost_members_md[] = {
+#embed "../../Manual/Lost-members.md"
 };
 static const unsigned char meter_readings_md[] = {
 #embed "../../Manual/Meter-readings.md"
@@ -356,6 +362,7 @@ static const drec_manual_file files[] = {
     {"Corrections.md", corrections_md, sizeof corrections_md},
     {"Devices.md", devices_md, sizeof devices_md},
     {"Events.md", events_md, sizeof events_md},
+    {"First-day.md", first_day_md, sizeof first_day_md},
     {"Glossary.md", glossary_md, sizeof glossary_md},
     {"Governance.md", governance_md, sizeof governance_md},
     {"Inspections.md", inspections_md, sizeof inspections_md},
@@ -370,6 +377,7 @@ static const drec_manual_file files[] = {
     {"Proof-format.md", proof_format_md, sizeof proof_format_md},
     {"Reproducible-builds.md", reproducible_builds_md, sizeof reproducible_builds_md},
     {"Translating.md", translating_md, sizeof translating_md},
+    {"Lost-members.md", lost_members_md, sizeof lost_members_md},
     {"Meter-readings.md", meter_readings_md, sizeof meter_readings_md},
     {"Monitoring.md", monitoring_md, sizeof monitoring_md},
     {"Notifications.md", notifications_md, sizeof notifications_md},

@@ -8,6 +8,7 @@ import unittest
 from unittest import mock
 
 from harness import processes
+from harness.kill_steps import build_library
 from harness.running_network import RunningNetwork
 
 MODULE = "/usr/lib/softhsm/libsofthsm2.so"
@@ -46,6 +47,17 @@ class HardwareKeyTests(RunningNetwork):
         self.assertIn(f"{key}.carry", os.listdir(self.path("state/drec")))
         self.drec("document", "send", "--to", "A1", "--subject", "Hello", "--note", "From a token", *owner)
         self.assertIn("already has a key admin", self.drec("key", "new", self.uri(), code=2).stderr)
+
+    def test_a_module_like_yubicos_makes_finds_and_uses_keys(self):
+        uri = self.uri(module=build_library("strict_token"))
+        by_id = uri.replace("object=admin", "id=%01")
+        for key in (uri, by_id):
+            self.drec("account", "register", "--kind", "buyer", "--name", "Token Foods", "--country", "KEN",
+                      "--new-key", key, *self.initiative)
+            self.drec("key", "new", key, code=2)
+            self.drec("key", "show", key)
+        for other in ("id=%77", "slot-id=99", "library-manufacturer=Other"):
+            self.drec("key", "show", uri.replace("?", f";{other}?"), code=2)
 
     def test_a_founder_keeps_its_account_key_on_a_token(self):
         folder = self.path("member")

@@ -53,6 +53,8 @@ class MailServer:
         (recipient,) = envelope.rcpt_tos
         if envelope.mail_from != message["From"]:
             return "550 The sender differs from that of the envelope"
+        if recipient.startswith("nobody@"):
+            return "550 5.1.1 No such user"
         if recipient in self.unavailable:
             self.deferred.append(message)
             return "451 Try again later"

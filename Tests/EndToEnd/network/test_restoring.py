@@ -100,8 +100,7 @@ class RestoringTests(unittest.TestCase):
         self.members = [
             Member(self.folder, number, ports[3 * number:3 * number + 3])
             for number in range(count)]
-        install, = [line for line in commands("Found or join a network", "Found the network.", "Install")
-                    if line.startswith("drec node init")]
+        install = commands("Restore", "From the keys alone.")[0].replace(" --has-voted", "")
         for number, member in enumerate(self.members):
             shutil.copytree(os.path.join(made, "keys", f"node-{number}"),
                             os.path.join(member.directory, "member", "keys"))

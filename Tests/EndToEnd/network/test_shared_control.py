@@ -98,6 +98,10 @@ def test_three_members_replace_a_stolen_initiative():
     assert "unsafe" not in drec("node", "status").stdout
     drec("account", "register", "--kind", "developer", "--name", "Village Solar", "--country", "KEN",
          "--new-key", f"{members.keys}/solar.key", *members.member(2))
+    # The first device starts the notice.
+    drec("device", "register", "--external-id", "roof", "--capacity-kw", "20", "--country", "KEN", "--commissioned",
+         "2024-01-01", "--latitude", "-1.28", "--longitude", "36.82",
+         "--key", f"{members.keys}/solar.key", "--account", "A5")
     proposed = drec("parameters", "set", "--day-factor-ppm", "10000000", *members.member(1))
     assert re.search(r"share of yield: 150.% → 1.?000.%", proposed.stderr)
     ceilings = re.match(r"Proposal #(\d+)", proposed.stdout).group(1)
@@ -127,6 +131,7 @@ def test_three_members_replace_a_stolen_initiative():
     poll("the member is reminded", lambda: "your vote" in person.ask("GET", "/my/notifications")[2])
     assert "The Initiative New Office" in words(person.ask("GET", "/my/network")[2])
     check_widths([f"http://127.0.0.1:{members.port}/my/network", f"http://127.0.0.1:{members.port}/my/network?power=policy",
+                  f"http://127.0.0.1:{members.port}/my/network?change={successor}",
                   f"http://127.0.0.1:{observer.public}/network"], person.cookies)
     voted = person.ask("POST", "/my/network", {"do": "vote", "change": successor, "password": PASSWORD})[2]
     assert "2 of 3 approvals" in words(voted)

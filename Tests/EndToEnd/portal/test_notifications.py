@@ -118,6 +118,11 @@ class MailTests(NotifyingNetwork):
         self.mail.wait(address, "Received 7 kWh")
         self.assertEqual(set(re.findall(r"Received (\d+)", " ".join(self.mail.subjects(address)))), {"5", "7"})
 
+    def test_a_rejected_address_is_its_users_problem(self):
+        person = self.member("nobody@buyer.example", self.register("buyer")[1])
+        self.shown(person, "rejected")
+        self.assertNotIn("mail", [trouble["kind"] for trouble in self.json("node", "status")["operation"]["troubles"]])
+
     def test_mail_needs_the_role_the_topic_and_a_confirmed_address(self):
         (_, seller), (buyer, keys) = self.register("developer"), self.register("buyer")
         self.produce(seller)

@@ -303,6 +303,13 @@ import Wire
         for bytes in [Data([0]), Data([0xff]), Data([0x12, 0xff]), Data("GET /".utf8)] {
             #expect(decode(bytes) == .failure(.encoding(.malformed)))
         }
-        #expect(decode(Data([0xba, 0x02, 0])) == .failure(.encoding(.notCanonical)))
+        #expect(decode(Data([0xc2, 0x02, 0])) == .failure(.encoding(.notCanonical)))
+    }
+
+    @Test("an authority can say that it resumes in an epoch's first view")
+    func firstView() {
+        let message = PeerMessage.fetch(
+            CertificateKey(epoch: Epoch(0), view: View(0), kind: .finalize))
+        #expect(decode(message.bytes) == .success(message))
     }
 }

@@ -47,9 +47,11 @@ enum Consortium {
 extension LedgerHarness {
     /// Four members with a seat each, and a week's notice.
     static func consortium(
-        operators: [String?] = [nil, "south", "east", "west"], isShared: Bool = true
+        operators: [String?] = [nil, "south", "east", "west"], isShared: Bool = true,
+        rules: UInt64 = ParameterBounds.rules.upperBound, hasDevice: Bool = true
     ) throws -> LedgerHarness {
         var parameters = GenesisDocument.newParameters
+        parameters.rules = rules
         parameters.sharedControl = isShared ? 1 : 0
         parameters.minimumDelaySeconds = Consortium.week
         let document = SampleNetwork.document(
@@ -64,7 +66,9 @@ extension LedgerHarness {
         guard operators.compactMap(\.self).count == 3 else { return ledger }
         try ledger.apply(
             SampleNetwork.registration("auditor", .auditor), as: 2, by: "south", "auditor")
-        try ledger.perform(SampleNetwork.devices(named: ["one"]), by: Consortium.developer)
+        if hasDevice {
+            try ledger.perform(SampleNetwork.devices(named: ["one"]), by: Consortium.developer)
+        }
         try ledger.seal()
         return ledger
     }

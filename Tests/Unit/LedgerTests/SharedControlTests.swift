@@ -17,6 +17,7 @@ struct SharedControlTests {
 
     @Test("Three members stop a thief with the initiative's key, and replace the initiative")
     mutating func workedExample() throws {
+        ledger = try .consortium(rules: 9)
         let ceilings = try ledger.perform(
             ledger.parameters { $0.dayFactorPpm = 10_000_000 }, by: members[0])
         try ledger.perform(Consortium.suspend(5), by: members[0])
@@ -128,6 +129,7 @@ struct SharedControlTests {
 
     @Test("A proposal expires, is refused once it no longer fits, and has a limit for each member")
     mutating func limits() throws {
+        ledger = try .consortium(rules: 9)
         let sale = try ledger.sell(to: Consortium.buyer)
         let delivery = try ledger.perform(Sample.settle(sale, .deliver), by: members[0])
         try ledger.perform(Sample.settle(sale, .cancel), by: Consortium.buyer)
@@ -171,9 +173,9 @@ struct SharedControlTests {
         try ledger.vote(number, by: 3, 4)
         try ledger.wait(40 * secondsPerDay)
         // The sponsor can only propose to lift it now.
-        try ledger.perform(Sample.suspend(device: 1, .unspecified), by: members[0])
+        let lifting = try ledger.perform(Sample.suspend(device: 1, .unspecified), by: members[0])
         #expect(try ledger.state.suspension(of: subject)?.lapses == 0)
-        try ledger.decide(Sample.suspend(device: 1, .unspecified))
+        try ledger.vote(lifting, by: 3, 4)
         #expect(try ledger.state.suspension(of: subject) == nil)
         try ledger.expect(.suspendedRecently, Sample.suspend(device: 1, .other), by: members[1])
     }

@@ -120,8 +120,7 @@ private struct Theft {
         }
         try decide(ledger.parameters { $0.dayFactorPpm = 1_400_000 })
         #expect(try ledger.state.parameters(at: ledger.now)?.dayFactorPpm == 1_400_000)
-        let removal = try ledger.perform(
-            Consortium.removal(of: "seat \(thief.account)"), by: honest[0])
+        let removal = try propose(Consortium.removal(of: "seat \(thief.account)"))
         for member in honest { try ledger.perform(SampleNetwork.approve(removal), by: member) }
         try ledger.wait(Consortium.week)
         for _ in 0..<3 { try ledger.seal() }
@@ -129,9 +128,18 @@ private struct Theft {
         #expect(try [5, 6].allSatisfy { try ledger.status(of: $0) == .active })
     }
 
+    /// The thief may have proposed the same.
+    private mutating func propose(_ action: Action) throws -> UInt64 {
+        guard let refusal = try ledger.refusal(action, as: honest[0].account, by: honest[0].keys)
+        else { return UInt64(ledger.history.count - 1) }
+        #expect(refusal.code == .alreadySo)
+        return try #require(refusal.limit)
+    }
+
     private mutating func decide(_ action: Action) throws {
-        let number = try ledger.perform(action, by: honest[0])
-        try ledger.wait(try ledger.proposal(number).opens - ledger.now.rawValue)
+        let number = try propose(action)
+        try ledger.wait(
+            try max(ledger.proposal(number).opens, ledger.now.rawValue) - ledger.now.rawValue)
         for member in honest.dropFirst() {
             try ledger.perform(SampleNetwork.approve(number), by: member)
         }

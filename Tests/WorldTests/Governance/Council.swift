@@ -79,14 +79,13 @@ final class Council {
         return found
     }
 
-    /// Creates the accounts of a new network. It takes a week of notice.
+    /// Creates the accounts of a new network.
     func populate() throws {
         let accounts = [Self.sponsor, Self.reviewer, Self.registrar]
         for (account, kind) in zip(accounts, ["aggregator", "auditor", "registry"]) {
             try register(account, kind, by: "A2")
         }
         let admissions = try accounts.map { try propose("account approve \($0)", as: "A1") }
-        world.driver.setClock(to: world.now + 7 * .day + 60)
         for number in admissions { try approve(number, by: ["A2", "A3"]) }
         try register(Self.developer, "developer", by: Self.sponsor)
         try register(Self.buyer, "buyer", by: "A3")

@@ -66,6 +66,7 @@ final class TheftStory {
             "account recover --owner A1 --takeover-key \(Council.thiefsKey)",
             "authority propose --remove authority-\(world.below(4))",
             "pending approve \(number) --yes", "pending cancel \(number)",
+            "pending reject \(number) --reason never", "pending explain \(number) --reason urgent",
         ]
         if world.oneIn(10), Council.members.contains(victim) || victim == Council.sponsor {
             try invent()
@@ -166,7 +167,13 @@ final class TheftStory {
     private func agree(on line: String, after notice: TimeInterval = 0) throws -> Int {
         let number = try council.propose(line, as: honest[0])
         if notice > 0 { try council.jump(to: world.now + notice + 2) }
-        try council.approve(number, by: honest.dropFirst())
+        // The thief may have proposed the same.
+        let isOwn =
+            try (world.get("/v1/proposals/\(number)") as Council.Proposal).proposer == honest[0]
+        for member in honest.dropFirst(isOwn ? 1 : 0)
+        where try council.openProposals().contains(where: { $0.entry == number }) {
+            try council.approve(number, by: [member])
+        }
         return number
     }
 
@@ -213,6 +220,15 @@ final class TheftStory {
         world.require(
             try !council.openProposals().contains { $0.proposer == victim }, .governance,
             "a thief's proposal outlived it")
-        _ = try agree(on: "account approve \(victim)")
+        guard world.oneIn(2) else {
+            _ = try agree(on: "account approve \(victim)")
+            return
+        }
+        // The third honest member is away.
+        let number = try council.propose("account approve \(victim)", as: honest[0])
+        try council.jump(to: world.now + 7 * .day + 2)
+        try council.approve(number, by: [honest[1], victim])
+        world.require(
+            try council.status(of: victim) == "active", .recovery, "three members are stuck")
     }
 }

@@ -19,6 +19,25 @@ package enum AuthorityActions {
         Field("change", "Change", .entry) { $0.change }
     }
 
+    static let comment: Action<ProtoCommentOnProposal> = .init(
+        AnyAction.commentOnProposal, Phrase("Comment on a proposal"),
+        sentence: Phrase("{who} commented on a proposal")
+    ) {
+        Field("proposal", "Proposal", .entry) { $0.proposal }
+        Field("against", "Votes no", .flag) { $0.against }
+        Field("reason", "Reason", .text) { $0.reason }
+    }
+
+    private static let storedComment: Fields<ProtoProposalComment> = .init {
+        Field("account", "Account", .account) { $0.account }
+        Field("against", "Votes no", .flag) { $0.against }
+        Field("reason", "Reason", .text) { $0.reason }
+    }
+
+    static var comments: Kind<[ProtoProposalComment]> {
+        Kind.list(.record(storedComment)).later { $0.isEmpty }
+    }
+
     package static let withdraw = Action(
         AnyAction.withdrawAuthorityChange, Phrase("Withdraw a proposal"),
         sentence: Phrase("{who} withdrew a proposal")

@@ -89,6 +89,7 @@ extension AuthorityChange: Described {
             RefusalCode(rawValue: UInt16(truncatingIfNeeded: $0.value.refusal))?.name
         }
         Field("proposer", "Proposed by", .account) { $0.proposer.rawValue }
+        Field("comments", "Comments", AuthorityActions.comments) { $0.value.comments }
     }
 }
 

@@ -86,6 +86,7 @@ extension ProposalRecord: NumberedItem {
         Field("expires", "Voting ends", .time) { $0.value.expires }
         Field("emergency", "In force while it is open", .flag) { $0.value.emergency }
         Field("ended", "Ended", .timeOrNone) { $0.value.ended }
+        Field("comments", "Comments", AuthorityActions.comments) { $0.value.comments }
     }
 
     package static let list: ListDescription<ProposalRecord> = ListDescription(
@@ -116,7 +117,7 @@ extension ProposalRecord: NumberedItem {
             value.ended = value.expires
         }
         var record: ProposalRecord = ProposalRecord(entry: LogIndex(number), value: value)
-        record.votes = try state.votes(of: value.approvals, in: set)
+        record.votes = try state.votes(for: value, in: set, at: records.time)
         record.quorum = set.quorum
         record.values = ProposedValue.all(
             of: action, replacing: try record.replaced(in: state, at: records.time))

@@ -160,6 +160,7 @@ extension BlockExecution {
         // Released clients cannot send a reason, and must keep working.
         let reason: ProtoSuspensionReason = action.reason == .unspecified ? .other : action.reason
         try setSuspension(reason, of: .account(subject), owner: subject, by: id)
+        if hasRules10, decision?.stage == .approved { try endEmergencies(of: subject) }
     }
 
     mutating func setStatus(_ status: ProtoAccountStatus, of id: AccountID) throws {

@@ -74,12 +74,17 @@ extension BlockExecution {
         of id: AccountID, evenIfSuspended: Bool = false
     ) throws -> ProtoAccountValue {
         let account = try requireActiveAccount(id, "account", orSuspended: evenIfSuspended)
+        try requireOwnAdmin(of: id)
+        return account
+    }
+
+    func requireOwnAdmin(of id: AccountID) throws {
         for signer in transaction?.signers ?? [] where !newKeys.contains(signer.key) {
             guard let key = try state.keyValue(signer.key),
                 key.account == id.rawValue, key.removedAt == 0,
                 KeyRoles(rawValue: key.roles).contains(.admin)
             else { continue }
-            return account
+            return
         }
         throw Refusal(.notAuthorised, "signers", "\(id) needs the signature of its own admin key.")
     }

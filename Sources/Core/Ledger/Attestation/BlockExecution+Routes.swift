@@ -50,6 +50,13 @@ extension BlockExecution {
 
     mutating func setProgramme(_ action: ProtoSetProgramme, by id: AccountID) throws {
         try requireInitiative(id)
+        for registrar in action.programme.registrars.prefix(LedgerLimits.delegatesPerAccount).map({
+            AccountID($0)
+        }) where try state.account(registrar)?.status == .pending {
+            throw Refusal(
+                .programmeInvalid, "programme.registrars", "\(registrar) still awaits its approval."
+            )
+        }
         try setProgramme(action)
     }
 

@@ -75,5 +75,5 @@ extension AuthoritySet {
 
 extension ProtoAuthorityValue {
     /// By the bytes of the name: texts that only look alike are different names.
-    func isNamed(_ name: String) -> Bool { self.name.utf8.elementsEqual(name.utf8) }
+    package func isNamed(_ name: String) -> Bool { self.name.utf8.elementsEqual(name.utf8) }
 }

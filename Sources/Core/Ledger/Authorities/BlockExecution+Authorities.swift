@@ -9,6 +9,7 @@ extension BlockExecution {
     ) throws {
         if hasSharedControl { try requireMember(id) } else { try requireInitiative(id) }
         let open = try state.openAuthorityChanges()
+        try refuseRepetition(of: action, among: open, by: id)
         let limit: Int =
             hasSharedControl
             ? LedgerLimits.authorityChangesPerMember : LedgerLimits.openAuthorityChanges
@@ -43,6 +44,7 @@ extension BlockExecution {
         var change = try requireOpenChange(number)
         let before: ProtoAuthorityChangeValue = change.value
         if !before.approvals.contains(id.rawValue) { change.value.approvals.append(id.rawValue) }
+        change.value.comments.removeAll { $0.account == id.rawValue && $0.against }
         try countApprovals(of: &change.value, in: present)
         guard change.value != before else { throw Refusal(.alreadyApproved, "account") }
         set(change.value, for: .openAuthorityChange(number))
@@ -57,6 +59,7 @@ extension BlockExecution {
                 $0.number == number && $0.proposer == id && $0.value.status == .proposed
             }
         if isOwn { _ = try authoriseOwnAdmin(of: id) } else { try requireInitiative(id) }
+        if isOwn { noteWithdrawal(by: id) }
         try withdraw(requireOpenChange(number))
     }
 
@@ -85,7 +88,8 @@ extension BlockExecution {
     /// The state knows no hashes of blocks: that the named one is right is for those to check who
     /// approve the change.
     mutating func joinAuthorities(_ action: ProtoJoinAuthorities, by id: AccountID) throws {
-        let account = try authoriseOwnAdmin(of: id)
+        let account: ProtoAccountValue = try requireCandidate(id, "account")
+        try requireOwnAdmin(of: id)
         guard account.kind.mayHoldSeats else { throw Refusal(.accountKindNotPermitted, "account") }
         try checkText(action.name, limit: LedgerLimits.authorityNameBytes, "name")
         var seat = ProtoAuthorityValue()
@@ -126,6 +130,18 @@ extension BlockExecution {
 
     // MARK: Parts
 
+    /// One vote gives a newcomer both its account and its seat (L67).
+    func awaitsSeat(_ id: AccountID) throws -> Bool {
+        guard hasRules10, hasSharedControl, let account = try state.account(id) else {
+            return false
+        }
+        return account.status == .pending && account.kind.mayHoldSeats
+    }
+
+    func requireCandidate(_ id: AccountID, _ field: String) throws -> ProtoAccountValue {
+        try awaitsSeat(id) ? requireAccount(id, field) : requireActiveAccount(id, field)
+    }
+
     /// Each key is good, signs, and is no account's key nor another seat's.
     private mutating func showKeys(of seat: ProtoAuthorityValue) throws {
         let present = try presentAuthorities()
@@ -147,7 +163,7 @@ extension BlockExecution {
 
     private func requireShown(_ seat: ProtoAuthorityValue, _ field: String) throws {
         let id = AccountID(seat.account)
-        _ = try requireActiveAccount(id, "\(field).account")
+        _ = try requireCandidate(id, "\(field).account")
         guard
             try state.authorityJoins(of: id).joins.contains(where: {
                 $0.seat == seat && isFresh($0)
@@ -159,7 +175,7 @@ extension BlockExecution {
         join.time &+ LedgerLimits.joinSeconds >= context.time.rawValue
     }
 
-    private func requireOpenChange(_ number: LogIndex) throws -> AuthorityChange {
+    func requireOpenChange(_ number: LogIndex) throws -> AuthorityChange {
         let key = StateKey.openAuthorityChange(number)
         guard let value = try state.message(ProtoAuthorityChangeValue.self, for: key) else {
             throw Refusal(.authorityChangeUnknown, "change")
@@ -184,7 +200,7 @@ extension BlockExecution {
         set(change.value, for: .endedAuthorityChange(change.number))
     }
 
-    private mutating func recordMove(of change: AuthorityChange, _ present: AuthoritySet) throws {
+    mutating func recordMove(of change: AuthorityChange, _ present: AuthoritySet) throws {
         var event = ProtoAuthorityChangeMoved()
         event.change = change.number.rawValue
         event.status = change.value.status

@@ -76,7 +76,7 @@ extension BlockExecution {
         do {
             try requireSharedQuorum(in: present.changed(by: change.value.changes), "changes")
             for seat in change.value.changes where seat.hasTo {
-                _ = try requireActiveAccount(AccountID(seat.to.account), "changes")
+                _ = try requireCandidate(AccountID(seat.to.account), "changes")
             }
             return nil
         } catch let refusal as Refusal {
@@ -93,6 +93,7 @@ extension BlockExecution {
 
     private mutating func useJoin(of seat: ProtoAuthorityValue) throws {
         let account = AccountID(seat.account)
+        if try awaitsSeat(account) { try setStatus(.active, of: account) }
         var joins = try state.authorityJoins(of: account)
         joins.joins.removeAll { $0.seat == seat }
         if joins.joins.isEmpty {

@@ -177,6 +177,7 @@ package struct BlockExecution {
         switch action {
         case .setRoutePolicy(let action): try setRoutePolicy(action, by: account)
         case .setProgramme(let action): try setProgramme(action, by: account)
+        case .commentOnProposal(let action): try comment(action, by: account)
         case .setRate(let action): try setRate(action, by: account)
         case .setAttestor(let action): try setAttestor(action, by: account)
         case .openProject(let action): try openProject(action, of: account)

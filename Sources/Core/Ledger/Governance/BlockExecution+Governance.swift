@@ -20,7 +20,7 @@ package enum ParameterBounds {
     private static let largestLimit: UInt64 = 1_000_000_000_000_000
 
     /// Up to which number this program knows the rules.
-    package static let rules: ClosedRange<UInt64> = 0...9
+    package static let rules: ClosedRange<UInt64> = 0...10
 
     /// The name of the first parameter that is out of bounds, or nil.
     package static func violation(in value: ProtoParameters) -> String? {
@@ -88,8 +88,10 @@ extension BlockExecution {
     /// Whether L39 to L44 hold.
     var hasRules8: Bool { context.parameters.rules >= 8 }
 
-    /// Whether the rules from L45 on hold.
+    /// Whether L45 to L62 hold.
     var hasRules9: Bool { context.parameters.rules >= 9 }
+    /// Whether the rules from L63 on hold.
+    var hasRules10: Bool { context.parameters.rules >= 10 }
 
     mutating func setParameters(_ action: ProtoSetParameters, by id: AccountID) throws {
         try requireInitiative(id)

@@ -10,6 +10,7 @@ extension BlockExecution {
     /// The sender is a member, and has signed with its own admin key.
     mutating func propose(_ action: ProtoTransactionBody.OneOf_Action?, by id: AccountID) throws {
         guard let action else { throw Refusal(.actionMissing, "action") }
+        try refuseRepetition(of: action, by: id)
         let limit: Int = LedgerLimits.proposalsPerMember
         guard try state.openProposals().count(where: { $0.value.proposer == id.rawValue }) < limit
         else { throw Refusal(.tooManyChanges, "account", limit: UInt64(limit)) }
@@ -19,12 +20,14 @@ extension BlockExecution {
         proposal.status = .open
         proposal.approvals = [id.rawValue]
         proposal.opens = context.time.rawValue
-        if try needsNotice(action) { proposal.opens += context.parameters.minimumDelaySeconds }
+        if try needsNotice(action), try !isFounding() {
+            proposal.opens += context.parameters.minimumDelaySeconds
+        }
         if let subject = try emergencySubject(of: action) {
             try requireNoPause(of: subject, by: id)
+            proposal.expires = try emergencyEnd(of: subject, by: id)
             try run(proposal, .emergency)
             proposal.emergency = true
-            proposal.expires = proposal.opens + LedgerLimits.emergencySeconds
         } else {
             try tryOut(proposal)
             proposal.expires = proposal.opens + LedgerLimits.votingSeconds
@@ -38,7 +41,9 @@ extension BlockExecution {
 
     /// Proposals and authority changes are both numbered by their entries.
     mutating func approve(numbered number: LogIndex, by id: AccountID) throws {
-        _ = try authoriseOwnAdmin(of: id)
+        let excused: [UInt64] = try state.suspendedVoters(
+            on: state.proposal(number), at: context.time)
+        _ = try authoriseOwnAdmin(of: id, evenIfSuspended: excused.contains(id.rawValue))
         let present: AuthoritySet = try presentAuthorities()
         guard present.seatCount(of: [id.rawValue]) > 0 else {
             throw Refusal(.notAnAuthority, "account", "\(id) has none.")
@@ -56,8 +61,9 @@ extension BlockExecution {
         }
         let isRepeated: Bool = proposal.approvals.contains(id.rawValue)
         if !isRepeated { proposal.approvals.append(id.rawValue) }
+        proposal.comments.removeAll { $0.account == id.rawValue && $0.against }
         // After a reinstatement or a change of seats, the earlier approvals may be enough.
-        if try state.votes(of: proposal.approvals, in: present) >= present.quorum {
+        if try state.votes(for: proposal, in: present, at: context.time) >= present.quorum {
             return try carryOut(number, &proposal)
         }
         guard !isRepeated else { throw Refusal(.alreadyApproved, "account") }
@@ -74,6 +80,7 @@ extension BlockExecution {
                 "Only its proposer, \(AccountID(proposal.proposer)), may withdraw it.")
         }
         _ = try authoriseOwnAdmin(of: id)
+        noteWithdrawal(by: id)
         try end(number, &proposal, as: .withdrawn)
     }
 
@@ -127,7 +134,8 @@ extension BlockExecution {
     }
 
     private mutating func run(_ proposal: ProtoProposalValue, _ stage: Decision.Stage) throws {
-        decision = Decision(proposer: AccountID(proposal.proposer), stage: stage)
+        decision = Decision(
+            proposer: AccountID(proposal.proposer), stage: stage, lapses: proposal.expires)
         defer {
             decision = nil
             // These may describe a state that is undone.
@@ -139,7 +147,7 @@ extension BlockExecution {
 
     // MARK: Parts
 
-    private func openProposal(_ number: LogIndex) throws -> ProtoProposalValue? {
+    func openProposal(_ number: LogIndex) throws -> ProtoProposalValue? {
         guard hasSharedControl, let proposal = try state.proposal(number) else { return nil }
         guard proposal.status == .open, context.time.rawValue < proposal.expires else {
             throw Refusal(.authorityChangeUnknown, "change", "The proposal has ended.")
@@ -147,18 +155,23 @@ extension BlockExecution {
         return proposal
     }
 
-    private mutating func store(_ proposal: ProtoProposalValue, at number: LogIndex) throws {
+    mutating func store(_ proposal: ProtoProposalValue, at number: LogIndex) throws {
         set(proposal, for: .proposal(number))
         let present: AuthoritySet = try presentAuthorities()
         var event: ProtoProposalChanged = ProtoProposalChanged()
         event.proposal = number.rawValue
         event.status = proposal.status
-        event.approvals = UInt32(try state.votes(of: proposal.approvals, in: present))
+        event.approvals = UInt32(try state.votes(for: proposal, in: present, at: context.time))
         event.quorum = UInt32(present.quorum)
         event.opens = proposal.opens
         event.expires = proposal.expires
         event.emergency = proposal.emergency
         record(.proposalChanged(event))
+    }
+
+    /// Without a device there is no energy whose holders the notice would protect (L63).
+    private func isFounding() throws -> Bool {
+        try hasRules10 && state.message(ProtoCountersValue.self, for: .counters)?.nextDevice == 1
     }
 
     /// Sanctions and their ends cannot wait, and a rate moves no money (L57).
@@ -173,30 +186,6 @@ extension BlockExecution {
             false
         default: true
         }
-    }
-
-    /// Nil unless the action is a suspension that one member may impose (L58).
-    private func emergencySubject(of action: Action) throws -> OversightSubject? {
-        let isEmergency: Bool =
-            switch action {
-            case .suspendAccount(let action):
-                try state.account(AccountID(action.account))?.kind.mayHoldSeats == false
-            case .suspendDevice(let action):
-                try action.reason != .unspecified
-                    && state.suspension(of: .device(DeviceID(action.device))) == nil
-            default: false
-            }
-        return isEmergency ? action.suspensionSubject : nil
-    }
-
-    private func requireNoPause(of subject: OversightSubject, by id: AccountID) throws {
-        let key: StateKey = .suspensionPause(of: subject, by: id.rawValue)
-        guard let pause = try state.message(ProtoSuspensionPauseValue.self, for: key),
-            context.time.rawValue < pause.until
-        else { return }
-        throw Refusal(
-            .suspendedRecently, "account", "Not before \(Timestamp(pause.until)).",
-            limit: pause.until)
     }
 
     private func parties(to action: Action?) throws -> [UInt64] {

@@ -21,6 +21,8 @@ struct Decision {
 
     let proposer: AccountID
     let stage: Stage
+    /// The end of an emergency suspension.
+    let lapses: UInt64
 }
 
 /// Who has the initiative's powers, and what keeps them shared (L56, L59, L60).
@@ -74,7 +76,9 @@ extension BlockExecution {
             throw Refusal(.quorumAtRisk, field, "One account would hold a quorum of the seats.")
         }
         let accounts: [UInt64] = set.members.map(\.account).filter { $0 != suspended?.rawValue }
-        guard try state.votes(of: accounts, in: set) >= set.quorum else {
+        let newcomers: Int = try set.seatCount(
+            of: accounts.filter { try awaitsSeat(AccountID($0)) })
+        guard try state.votes(of: accounts, in: set) + newcomers >= set.quorum else {
             throw Refusal(
                 .quorumAtRisk, field, "Active accounts would hold fewer than \(set.quorum) seats.")
         }
@@ -100,11 +104,14 @@ extension BlockExecution {
 
     /// Ends what a member has proposed and approved, since a thief may have done it.
     mutating func cancelVotes(of id: AccountID) throws {
+        noteWithdrawal(by: id)
         for open in try state.openProposals() {
             guard var proposal = try state.proposal(open.number) else { continue }
             if proposal.proposer == id.rawValue {
                 try end(open.number, &proposal, as: .lapsed)
-            } else if proposal.approvals.contains(id.rawValue) {
+            } else if (proposal.approvals + proposal.comments.map(\.account)).contains(id.rawValue)
+            {
+                proposal.comments.removeAll { $0.account == id.rawValue }
                 proposal.approvals.removeAll { $0 == id.rawValue }
                 set(proposal, for: .proposal(open.number))
             }
@@ -113,6 +120,7 @@ extension BlockExecution {
             if change.proposer == id {
                 try withdraw(change)
             } else {
+                change.value.comments.removeAll { $0.account == id.rawValue }
                 change.value.approvals.removeAll { $0 == id.rawValue }
                 set(change.value, for: .openAuthorityChange(change.number))
             }

@@ -18,6 +18,15 @@ extension StateKey {
         StateKey(.openProposal, expires, number.rawValue)
     }
 
+    static func withdrawalPause(of member: AccountID) -> StateKey {
+        StateKey(.suspensionPause, member.rawValue, 3, 0)
+    }
+
+    /// The pause that an owner shares with its devices. 0 and 1 are those of single subjects.
+    static func suspensionPause(ofOwner owner: AccountID, by member: AccountID) -> StateKey {
+        StateKey(.suspensionPause, member.rawValue, 2, owner.rawValue)
+    }
+
     static func suspensionPause(of subject: OversightSubject, by member: UInt64) -> StateKey {
         let suspension: StateKey = .suspension(subject)
         return StateKey(.suspensionPause, member, suspension.word0, suspension.word1)
@@ -51,6 +60,31 @@ extension StateReader {
     package func blockDue() throws -> Timestamp? {
         let expiry: Timestamp? = try openProposals(limit: 1).first.map { Timestamp($0.expires) }
         return try [authorityChangeDue(), expiry].compactMap(\.self).min()
+    }
+
+    /// The seats whose approval of a proposal counts.
+    package func votes(for proposal: ProtoProposalValue, in set: AuthoritySet, at time: Timestamp)
+        throws -> Int
+    {
+        let excused: [UInt64] = try suspendedVoters(on: proposal, at: time).filter(
+            proposal.approvals.contains)
+        return try votes(of: proposal.approvals, in: set) + set.seatCount(of: excused)
+    }
+
+    /// After the notice, suspended members vote on reinstating members. Otherwise one suspension
+    /// and one lost member could block all decisions for ever (L65).
+    func suspendedVoters(on proposal: ProtoProposalValue?, at time: Timestamp) throws -> [UInt64] {
+        guard case .approveAccount(let action) = proposal?.body.action,
+            let parameters = try parameters(at: time), parameters.rules >= 10,
+            let members = try authorities()?.members.map(\.account),
+            members.contains(action.account)
+        else { return [] }
+        return try members.filter { member in
+            guard let since = try suspension(of: .account(AccountID(member)))?.time else {
+                return false
+            }
+            return since + parameters.minimumDelaySeconds <= time.rawValue
+        }
     }
 
     /// The seats of those accounts that are active.

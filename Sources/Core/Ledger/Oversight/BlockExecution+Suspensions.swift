@@ -41,15 +41,16 @@ extension BlockExecution {
 
     /// Makes an account active, or ends a device's suspension.
     mutating func lift(_ subject: OversightSubject) throws {
-        let owner: AccountID
-        switch subject {
-        case .account(let id):
-            try setStatus(.active, of: id)
-            owner = id
-        case .device(let id): owner = AccountID(try state.lastRevision(of: id)?.value.owner ?? 0)
-        }
+        if case .account(let id) = subject { try setStatus(.active, of: id) }
         guard try state.suspension(of: subject) != nil else { return }
-        try setSuspension(.unspecified, of: subject, owner: owner, by: Decision.actor)
+        try setSuspension(.unspecified, of: subject, owner: owner(of: subject), by: Decision.actor)
+    }
+
+    func owner(of subject: OversightSubject) throws -> AccountID {
+        switch subject {
+        case .account(let id): id
+        case .device(let id): AccountID(try state.lastRevision(of: id)?.value.owner ?? 0)
+        }
     }
 
     func checkReason(_ reason: ProtoSuspensionReason) throws {
@@ -67,9 +68,7 @@ extension BlockExecution {
             value.reason = reason
             value.time = context.time.rawValue
             value.byMembers = decision != nil
-            if decision?.stage == .emergency {
-                value.lapses = value.time + LedgerLimits.emergencySeconds
-            }
+            if let decision, decision.stage == .emergency { value.lapses = decision.lapses }
         }
         if hasSharedControl, id == Decision.actor, let old = try state.suspension(of: subject) {
             var pause: ProtoSuspensionPauseValue = ProtoSuspensionPauseValue()

@@ -17,6 +17,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case setAttestor = 28
     case suspendDevice = 29
     case setRate = 30
+    case commentOnProposal = 31
     case registerAccount = 40
     case changeKeys = 41
     case changeDelegation = 42
@@ -114,6 +115,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .reduceOffer: .reduceOffer
             case .suspendDevice: .suspendDevice
             case .setRate: .setRate
+            case .commentOnProposal: .commentOnProposal
             case .commitDocument: .commitDocument
             case .reviewDocument: .reviewDocument
             case .replaceTakeoverKey: .replaceTakeoverKey
@@ -147,6 +149,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             .settleSale:
             8
         case .setRate, .recordClaim, .recall, .inspect: 9
+        case .commentOnProposal: 10
         }
     }
 }

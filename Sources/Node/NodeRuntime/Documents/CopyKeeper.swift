@@ -33,13 +33,25 @@ actor CopyKeeper {
 
     /// The number of complete documents that should have a second copy by now, and have none.
     func overdueCount() async throws -> Int {
-        guard try await vault.possibleHolders().count >= holdersNeeded else { return 0 }
+        let holders: [PublicKey] = try await vault.possibleHolders()
+        let accounts: [PublicKey: UInt64] = try await vault.seatHolders()
+        guard isObserver || holders.contains(where: { areApart(holders[0], $0, accounts) }) else {
+            return 0
+        }
         var count: Int = 0
         for held in try await store.withoutCopy()
         where held.stored.rawValue + Self.graceSeconds < vault.gateway.now.rawValue {
             if try await store.isComplete(held.key) { count += 1 }
         }
         return count
+    }
+
+    /// Whether two nodes can store the halves of a copy. No other account may get both.
+    private func areApart(_ one: PublicKey, _ other: PublicKey, _ accounts: [PublicKey: UInt64])
+        -> Bool
+    {
+        let own: UInt64? = accounts.first { $0.key.words == vault.node }?.value
+        return one != other && (accounts[one] != accounts[other] || accounts[one] == own)
     }
 
     /// Makes the next few copies.
@@ -136,8 +148,14 @@ actor CopyKeeper {
             Digest.sha256(record.commitment.bytes + $0.bytes).hex
                 < Digest.sha256(record.commitment.bytes + $1.bytes).hex
         }
-        for first in ranked.indices {
-            let pair: [PublicKey] = [ranked[first], ranked[(first + 1) % ranked.count]]
+        let accounts: [PublicKey: UInt64] = try await vault.seatHolders()
+        for (index, first) in ranked.enumerated() {
+            guard
+                let second = (ranked[index...] + ranked).first(where: {
+                    areApart(first, $0, accounts)
+                })
+            else { continue }
+            let pair: [PublicKey] = [first, second]
             if try await send(document, record, to: pair) { return pair }
         }
         return nil

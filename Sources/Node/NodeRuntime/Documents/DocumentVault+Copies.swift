@@ -21,7 +21,15 @@ extension DocumentVault {
             .compactMap { PublicKey(bytes: $0.tlsKey) }.filter { $0.words != node }
     }
 
-    /// Those of them that are among some connected peers.
+    /// The account behind each authority's TLS key.
+    func seatHolders() async throws -> [PublicKey: UInt64] {
+        try await gateway.store.read { try $0.latestAuthorities() }.members.reduce(into: [:]) {
+            accounts, seat in
+            if let key = PublicKey(bytes: seat.tlsKey) { accounts[key] = seat.account }
+        }
+    }
+
+    /// The possible holders among some connected peers.
     func holders(among peers: [PublicKey]) async throws -> [PublicKey] {
         try await possibleHolders().filter { holder in
             let program: ProgramVersion? = gateway.peering?.program(of: holder).flatMap {

@@ -147,6 +147,10 @@ extension DocumentVault {
             response.id = copy.id
             response.data = (try? await answer(copy, of: peer))?.canonicalBytes ?? Data()
         }
+        // The peer may have lost its seat while the response was prepared.
+        let isSeated: Bool =
+            gateway.peering?.peers.contains { $0.key == receiver && $0.role == .authority } == true
+        guard isSeated || gateway.audience.readers.contains(receiver) else { return }
         gateway.peering?.send(
             PeerMessage.documentChunk(response.canonicalBytes).bytes, to: receiver, lane: .bulk)
     }

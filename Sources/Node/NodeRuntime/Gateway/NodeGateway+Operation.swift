@@ -44,6 +44,10 @@ extension NodeGateway {
         let peers = peering?.peers ?? []
         status.observerCount = peers.count { $0.role == .observer && $0.isConnected }
         if let state = log.agreement { status.authorities = authorities(state, log, peers) }
+        status.watched = ownAuthorityTroubles(among: peers) + status.watched
+        status.running = health.members.running(
+            among: peers, isSigning: status.agreement?.silentBecause == nil)
+        status.isRefused = peers.contains(where: \.refusesThisNode)
         let stall = Stall(
             failure: health.failure, log: log, status: status, headTime: headTime, now: now)
         status.stalledBecause = stall?.reason
@@ -58,6 +62,9 @@ extension NodeGateway {
             ProgramVersion(version) < $0 ? $0 : nil
         }
     }
+
+    /// Older programs do not know members' reports.
+    func exchangesReports(_ peer: PublicKey) -> Bool { program(of: peer)?.rules ?? 0 >= 10 }
 
     private func program(of key: PublicKey?) -> ProgramVersion? {
         key.flatMap { peering?.program(of: $0) }.flatMap { ProgramVersion(said: $0) }
@@ -94,7 +101,9 @@ extension OperationStatus.Evidence {
 }
 
 extension PeerStatus {
-    fileprivate var isConnected: Bool {
+    var refusesThisNode: Bool { !isConnected && lastEnd?.isRefusal == true }
+
+    var isConnected: Bool {
         if case .connected = connection { true } else { false }
     }
 }

@@ -55,6 +55,7 @@ package final class NodeHealth: Sendable {
     private let uptime: @Sendable () -> UInt64
     /// Told of each new head, after what else is told here.
     let watch = HeadWatch()
+    let members: MemberReports = .init()
 
     package init(uptime: @escaping @Sendable () -> UInt64) { self.uptime = uptime }
 

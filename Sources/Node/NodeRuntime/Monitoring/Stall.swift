@@ -44,6 +44,11 @@ struct Stall: Equatable, Sendable {
             return Stall("this node is behind and fetches blocks", "Wait while its height grows.")
         }
         let (connected, quorum) = (status.connectedCount, status.quorum)
+        if connected == 0, status.isRefused {
+            return Stall(
+                "this node has no seat, and the authorities do not admit it",
+                "The network may be running without it.")
+        }
         if connected < quorum {
             let away = status.authorities.filter { !$0.isConnected }.map(\.name)
             return Stall(

@@ -28,13 +28,15 @@ final class Reception: Sendable {
     private let erasures: ErasureMailbox
     private let audience: ProfileAudience
     private let admission: Admission
+    private let reports: MemberReports
     private let logger: Logger
     private let senders = Mutex<[PublicKey: Sender]>([:])
 
     init(
         network: Digest, inbox: Inbox, checked: CheckedTransactions, store: ChainStore,
         questions: ProfileQuestions, shelf: CosignatureShelf,
-        erasures: ErasureMailbox, audience: ProfileAudience, admission: Admission, logger: Logger
+        erasures: ErasureMailbox, audience: ProfileAudience, admission: Admission,
+        reports: MemberReports, logger: Logger
     ) {
         self.network = network
         self.inbox = inbox
@@ -45,6 +47,7 @@ final class Reception: Sendable {
         self.erasures = erasures
         self.audience = audience
         self.admission = admission
+        self.reports = reports
         self.logger = logger
     }
 
@@ -57,6 +60,7 @@ final class Reception: Sendable {
             shelf.greet(key)
         case .disconnected(let key, _):
             senders.withLock { $0[key] = nil }
+            reports.forget(key)
             inbox.put(.disconnected(key))
         case .copiedKey(let key, let known, let other):
             logger.critical(
@@ -133,6 +137,8 @@ final class Reception: Sendable {
             if isMember(key, sender), !documents.take(message, from: key) {
                 inbox.put(.misbehaved(key, "sent an invalid message about a document"))
             }
+        case .memberReport(let bytes):
+            if sender.role == .authority { reports.take(bytes, from: key) }
         case .cosign(let cosignature):
             // Only authorities cosign, and send those of others to who has just come.
             if sender.role == .authority { shelf.put(cosignature, from: key) }

@@ -29,13 +29,12 @@ struct NetworkPage: VisitorPage {
         if governs, let power = Power(rawValue: values["power"]) {
             return try await PowerPage(visit: visit, power: power).form(values)
         }
-        let failed = problems["password"].map {
-            (change: UInt64(values["change"]) ?? 0, problem: $0)
-        }
-        var members: HTML = MembersView(
-            model: try await .load(for: visitor.own, client), failed: failed
-        ).html
-        if hasSharedControl { members = try await proposals(failed: failed) + members }
+        let ballots: BallotPage = .init(visit: visit)
+        if values.filled("change") != nil { return try await ballots.page(values) }
+        let membership: Membership = try await .init(client)
+        let names: AccountNames = try await client.names(of: membership.seats.map(\.account))
+        let members: HTML =
+            try await ballots.cards(membership) + MembersView(model: membership, names: names).html
         guard governs else {
             return .page(NetworkView.page(notice + members, hasProblems: !problems.isEmpty))
         }
@@ -51,7 +50,13 @@ struct NetworkPage: VisitorPage {
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
-        if values["do"] == "vote", visitor.isMember { return try await vote(values) }
+        if values["do"] == "vote", visitor.isMember {
+            return try await BallotPage(visit: visit).approve(values)
+        }
+        if ["reject", "explain"].contains(values["do"]), visitor.isMember || visitor.isInitiative {
+            return try await BallotPage(visit: visit).comment(
+                values, against: values["do"] == "reject")
+        }
         guard try await governs() else { return try await page() }
         if let power = Power(rawValue: values["power"]) {
             return try await PowerPage(visit: visit, power: power).change(values)
@@ -67,19 +72,6 @@ struct NetworkPage: VisitorPage {
         }
     }
 
-    /// Asks for the password: a browser that was left open must not hand out a seat.
-    private func vote(_ values: FormValues) async throws -> PortalAnswer {
-        guard let change = UInt64(values["change"]) else { return .redirect(.network) }
-        if let problem = try await passwordProblem(values) {
-            return try await page(values, problems: ["password": problem.localized])
-        }
-        let receipt: FinalReceipt = try await signed(AuthorityApproval(of: change, client).action)
-        let state: Phrase? = receipt.events.first(V1.ProposalChanged.self)?
-            .phrase(at: client.clock.now)
-        return try await page(
-            notice: .done(state.map { HTML($0) } ?? tr("Your approval is recorded.")))
-    }
-
     private func withdraw(_ values: FormValues) async throws -> PortalAnswer {
         guard let change = UInt64(values["change"]) else { return .redirect(.network) }
         let receipt: FinalReceipt = try await signed(
@@ -91,16 +83,6 @@ struct NetworkPage: VisitorPage {
         guard !visitor.isInitiative else { return true }
         guard visitor.isMember else { return false }
         return try await client.parametersInForce().sharedControl > 0
-    }
-
-    private func proposals(failed: (change: UInt64, problem: String)?) async throws -> HTML {
-        let open: [V1.Proposal] = try await client.all(.openProposals)
-        let subjects: [AccountID] = open.flatMap(\.values).filter { $0.name == "account" }
-            .compactMap { AccountID(argument: $0.new) }
-        return ProposalsView(
-            proposals: open, names: try await client.names(of: open.map(\.proposer) + subjects),
-            viewer: visitor.own, hasSeat: visitor.isMember, now: client.clock.now, failed: failed
-        ).html
     }
 
     private func setStatus(_ values: FormValues) async throws -> PortalAnswer {

@@ -5,6 +5,7 @@ import Localization
 import Markup
 import PortalCore
 import PortalKit
+import Wire
 import Workflows
 
 /// The form for one power of the initiative, which shows the old and new values before signing.
@@ -39,10 +40,14 @@ struct PowerPage: VisitorPage {
     func form(
         _ values: FormValues, problems: [String: String] = [:], notice: HTML = .empty
     ) async throws -> PortalAnswer {
-        let fields: [HTML.FormField] = try await power.fields(client).map { field in
+        var fields: [HTML.FormField] = try await power.fields(client).map { field in
             HTML.FormField(
                 field.name, HTML(field.label), value: values.filled(field.name) ?? field.value,
                 problem: problems[field.name], isRequired: field.isRequired)
+        }
+        if try await client.parametersInForce().sharedControl > 0, try await client.takesComments()
+        {
+            fields.append(BallotForms.reasonField(values.exact("why")))
         }
         let form: HTML = .form(
             .network, tr("Preview"), HTML.hidden("power", power.rawValue) + .fields(fields))
@@ -60,6 +65,9 @@ struct PowerPage: VisitorPage {
                 return preview(request, values, problem: problem.localized)
             }
             let receipt: FinalReceipt = try await signed(request.action)
+            if receipt.proposal != nil, let reason = values.filled("why") {
+                _ = try await signed(Administration.comment(on: receipt.index, reason).action)
+            }
             return redirect(to: .network, saying: .done(result(receipt, or: tr("It is recorded."))))
         } catch let problem as Power.Problem {
             return try await form(values, problems: [problem.field: problem.message.localized])
@@ -76,7 +84,7 @@ struct PowerPage: VisitorPage {
             !["for", "sure", "password"].contains($0.name)
         }
         .map { HTML.hidden($0.name, $0.value) }
-        let table: HTML = ProposalsView.table(
+        let table: HTML = BallotView.table(
             request.values.map { ($0.field.phrase, $0.oldText, $0.newText) })
         let form: HTML = .form(
             .network, HTML(power.title),
@@ -96,6 +104,6 @@ struct PowerPage: VisitorPage {
 extension VisitorPage {
     /// Says that an action became a proposal, or else that it is done.
     func result(_ receipt: FinalReceipt, or done: HTML) -> HTML {
-        receipt.proposal.map { HTML($0.phrase(at: client.clock.now)) } ?? done
+        receipt.proposalState(at: client.clock.now).map { HTML($0) } ?? done
     }
 }

@@ -1,3 +1,4 @@
+import Client
 import Ledger
 import LedgerSchema
 package import Localization
@@ -5,7 +6,7 @@ package import Markup
 package import PortalCore
 import PortalImports
 import PortalKit
-import Primitives
+package import Primitives
 import Wire
 
 /// An entry of "Needs attention": a problem, its consequence and one action.
@@ -44,7 +45,7 @@ package struct Attention: Sendable {
     package static func items(of account: FleetAccount) -> [Attention] {
         let totals = account.totals
         let roles = account.roles ?? []
-        var items = [status(account.status)] + account.sources.flatMap { source($0, roles) }
+        var items = [status(of: account)] + account.sources.flatMap { source($0, roles) }
         let reported = account.sources.compactMap(\.jobWithRefusals)
         items.append(account.latestFile.flatMap { reported.contains($0.id) ? nil : file($0) })
         items += HoldingState.allCases.map { fault($0, totals.held($0)) }
@@ -54,18 +55,40 @@ package struct Attention: Sendable {
         return items.compactMap(\.self)
     }
 
-    private static func status(_ status: ProtoAccountStatus) -> Attention? {
-        switch status {
+    package static func approvalsDue(from start: Timestamp) -> Attention {
+        Attention(
+            .clock, .waiting,
+            Phrase(
+                "From {name}, your devices need a reviewer’s approval", ["name": CivilDay(start)]),
+            Phrase("Without one, their energy will wait instead of being issued."),
+            Phrase("Send papers"), to: .papers)
+    }
+
+    private static func suspension(of account: FleetAccount) -> Attention {
+        var title: Phrase = NoticeKind.accountSuspended.sentence(amount: 1)
+        var details: [Phrase] = [Phrase("It can do nothing until the suspension is lifted.")]
+        if let suspension = account.suspension {
+            let name: PhraseValue = .user(account.suspendedBy ?? suspension.by.description)
+            title = Phrase("{name} has suspended this account", ["name": name])
+            details.append(Phrase("Stated reason: {reason}.", ["reason": suspension.reason.phrase]))
+        }
+        if let end = account.suspension?.lapses {
+            details.append(
+                Phrase("It ends {time} (UTC), unless the members vote to keep it.", ["time": end]))
+        }
+        return Attention(
+            .cross, .bad, title, Phrase(sentences: details), Phrase("Get help"),
+            to: .help.at("contact"))
+    }
+
+    private static func status(of account: FleetAccount) -> Attention? {
+        switch account.status {
         case .pending:
             Attention(
                 .clock, .waiting, Phrase("This account is not approved yet"),
-                Phrase("The initiative has to approve this account before it can do anything."),
+                Phrase("The network has to approve this account before it can do anything."),
                 Phrase("Get help"), to: .help.at("contact"))
-        case .suspended:
-            Attention(
-                .cross, .bad, Phrase("The initiative has suspended this account"),
-                Phrase("It can do nothing until the suspension is lifted. Ask the initiative why."),
-                Phrase("Get help"), to: .help.at("contact"))
+        case .suspended: suspension(of: account)
         default: nil
         }
     }

@@ -23,6 +23,9 @@ package struct FleetAccount: Sendable {
     let country: CountryCode
     package let kind: ProtoAccountKind
     var status = ProtoAccountStatus.active
+    var suspension: V1.Suspension?
+    /// The name of whoever has suspended it, if that was looked up.
+    package var suspendedBy: String?
     /// The user's roles in this account; nil if the user may not act for it.
     package var roles: KeyRoles?
     package var totals: AccountTotals
@@ -38,7 +41,7 @@ extension FleetAccount {
     package init(_ account: V1.Account, roles: KeyRoles?, totals: AccountTotals) {
         self.init(
             id: account.id, name: account.name, country: account.country, kind: account.kind,
-            status: account.status, roles: roles, totals: totals)
+            status: account.status, suspension: account.suspension, roles: roles, totals: totals)
     }
 
     /// A button that switches to this account and opens one of its pages.

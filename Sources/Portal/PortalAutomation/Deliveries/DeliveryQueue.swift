@@ -104,6 +104,9 @@ struct DeliveryQueue: Routine {
         } else if case .webhook(let id) = delivery.recipient {
             try await store.stop(webhook: id, because: failure, at: now)
         } else {
+            if case .mail(let address) = delivery.recipient, error is Rejection {
+                try await store.noteRejection(of: address, at: Timestamp(now))
+            }
             try await store.remove(delivery)
         }
     }

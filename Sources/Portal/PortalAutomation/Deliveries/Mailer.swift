@@ -30,6 +30,14 @@ package struct Mailer: Sendable {
             return (result.terminationStatus, result.standardError)
         }
         guard !status.isSuccess else { return }
-        throw ClientFailure.failed("the mail program ended with \(status): \(complaint.singleLine)")
+        let failure: String = "the mail program ended with \(status): \(complaint.singleLine)"
+        // Exit codes 65 and 67 are about this one message. But msmtp also ends with 65 after
+        // a delay (4xx), a refused sender, or a refusal to relay (5.7.x).
+        if [.exited(65), .exited(67)].contains(status),
+            !complaint.contains(/message: 4\d\d|envelope from|[ -]5\.7\.\d/)
+        {
+            throw DeliveryQueue.Rejection(description: failure)
+        }
+        throw ClientFailure.failed(failure)
     }
 }

@@ -40,9 +40,12 @@ struct LedgerNews: Equatable, Sendable {
         if case .takeOver = body.action {
             return [LedgerNews(kind: .accountRecovered, audience: .account(actor))]
         }
-        let proposals: [LedgerNews] =
-            receipt.proposal == nil
-            ? [] : [LedgerNews(kind: .proposalMade, audience: .members, party: actor)]
+        var proposals: [LedgerNews] = []
+        if let made = receipt.proposal {
+            let kinds: [NoticeKind] =
+                made.emergency ? [.proposalMade, .suspendedAlone] : [.proposalMade]
+            proposals = kinds.map { LedgerNews(kind: $0, audience: .members, party: actor) }
+        }
         let effects = receipt.events.compactMap(\.event).flatMap { event -> [LedgerNews] in
             let byOthers: [LedgerNews] =
                 (decisions(event) + trades(event, body) + business(event) + recalls(event, body))
@@ -73,6 +76,12 @@ struct LedgerNews: Equatable, Sendable {
             var news: Self = to(change.account, change.roles == 0 ? .accessEnded : .accessGranted)
             news.party = AccountID(change.delegate)
             return [news]
+        case (.accountStatusChanged(let change), .suspendAccount):
+            return [
+                LedgerNews(
+                    kind: .accountSuspended, audience: .account(AccountID(change.account)),
+                    party: AccountID(body.account))
+            ]
         case (.accountStatusChanged(let change), _):
             let isActive: Bool = change.status == .active
             return [to(change.account, isActive ? .accountApproved : .accountSuspended)]

@@ -48,7 +48,7 @@ struct NoticeDispatcher: Chore {
     private func mail(_ notice: Notice, to mailboxes: [Mailbox], at now: UInt64) async throws
         -> [Delivery]
     {
-        guard !mailboxes.isEmpty else { return [] }
+        guard !mailboxes.isEmpty, notice.kind != .mailRejected else { return [] }
         guard let sale = try await SaleMail.load(notice, client, node) else {
             return mailboxes.compactMap { $0.mail(notice, at: now) }
         }

@@ -1,5 +1,6 @@
 import Client
 import LedgerSchema
+import Localization
 import PortalCore
 import Primitives
 import Wire
@@ -47,6 +48,23 @@ extension Reminders {
                 Notice(
                     kind: .registryDeadline, account: account, source: "\(next.text) \(days <= 7)",
                     time: now, amount: UInt64(days), name: next.phrase))
+        }
+        return notices
+    }
+
+    /// Every 30 days from the announcement, and in the last week.
+    func approvals(of local: Set<AccountID>, at now: Timestamp) async throws -> [Notice] {
+        guard !local.isEmpty, try await client.parametersInForce().approvalsFrom > now.rawValue
+        else { return [] }
+        var notices: [Notice] = []
+        for owner in local {
+            guard let due = try await client.approvalDeadline(of: owner, at: now) else { continue }
+            let days: UInt64 = (due.rawValue - now.rawValue - 1) / Timestamp.secondsPerDay
+            notices.append(
+                Notice(
+                    kind: .approvalsAnnounced, account: owner,
+                    source: "\(due) \(days / 30) \(days < 7)", time: now,
+                    name: Phrase(value: CivilDay(due).phraseValue)))
         }
         return notices
     }

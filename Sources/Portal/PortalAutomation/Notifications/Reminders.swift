@@ -35,6 +35,7 @@ struct Reminders: Chore {
         let local: Set<AccountID> = try await store.accountsInUse()
         notices += try await sales(of: local, at: now)
         notices += try await votes(of: local, at: now)
+        notices += try await approvals(of: local, at: now)
         notices += try await Self.registryDeadlines(of: local, at: now, client)
         for (id, account) in try await client.accounts(local) {
             if let pending = Self.recovery(of: account, at: now) { notices.append(pending) }

@@ -16,8 +16,16 @@ extension NoticeKind {
         case .accessEnded: Phrase("{name} no longer has access to your account", ["name": name])
         case .accountRecovered:
             Phrase("Your account’s recovery sheet was used, and all earlier access has ended")
-        case .accountSuspended: Phrase("The initiative has suspended this account")
-        case .accountApproved: Phrase("The initiative has approved this account")
+        case .accountSuspended:
+            name.description.isEmpty
+                ? Phrase("This account has been suspended")
+                : Phrase("{name} has suspended this account", ["name": name])
+        case .accountApproved: Phrase("This account has been approved")
+        case .suspendedAlone:
+            Phrase("{name} has suspended an account or a device without a vote", ["name": name])
+        case .approvalsAnnounced:
+            Phrase("From {name}, your devices need a reviewer’s approval", ["name": name])
+        case .mailRejected: Phrase("Mail to you was rejected: check your email address")
         case .portalRestored:
             Phrase(
                 "This portal was restored from a backup of {name}. Later changes here are lost",

@@ -24,7 +24,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
 
     case applicationReceived, applicationAccepted, applicationDeclined, accountPending
     case tokenExpiring, webhookStopped, authorityChangeProposed, networkStalled, networkResumed
-    case proposalMade, votingOpen
+    case proposalMade, votingOpen, suspendedAlone, approvalsAnnounced, mailRejected
 
     case requestReceived, saleMessage, saleOpened, salePaid, saleDelivered, saleCancelled
     case paymentDue, paymentOverdue, invoiceDue
@@ -63,9 +63,9 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     package var rule: Rule {
         switch self {
         case .accessGranted, .accessEnded: Rule(.security, .admin, .single, .people)
-        case .accountRecovered, .accountSuspended: Rule(.security, .all, .single, .help)
-        case .accountApproved: Rule(.security, .all, .single, .overview)
-        case .passwordChanged, .codesTurnedOn, .codesTurnedOff:
+        case .accountRecovered: Rule(.security, .all, .single, .help)
+        case .accountApproved, .accountSuspended: Rule(.security, .all, .single, .overview)
+        case .passwordChanged, .codesTurnedOn, .codesTurnedOff, .mailRejected:
             Rule(.security, .all, .single, .settings)
         case .recoveryPending, .recoveryChanged: Rule(.security, .admin, .single, .keys)
         case .pageWithdrawn, .deviceSuspended, .deviceReinstated:
@@ -74,7 +74,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
             .paymentDue, .paymentOverdue, .invoiceDue:
             Rule(.trading, .trading, .single, .sales)
-        case .papersReceived, .papersApproved, .approvalRevoked:
+        case .papersReceived, .papersApproved, .approvalRevoked, .approvalsAnnounced:
             Rule(.administration, [.devices, .attesting], .singleUntilMany, .papers)
         case .caseMessage: Rule(.administration, .admin, .singleUntilMany, .cases)
         case .reportReceived: Rule(.administration, .admin, .summed, .cases)
@@ -112,10 +112,10 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .applicationReceived: Rule(.administration, .admin, .summed, .clients)
         case .applicationAccepted, .applicationDeclined:
             Rule(.administration, .all, .single, .overview)
-        case .accountPending: Rule(.administration, .admin, .summed, .network)
         case .tokenExpiring: Rule(.administration, .admin, .single, .people)
         case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
-        case .proposalMade, .votingOpen: Rule(.administration, .admin, .summed, .network)
+        case .proposalMade, .votingOpen, .suspendedAlone, .accountPending:
+            Rule(.administration, .admin, .summed, .network)
         case .authorityChangeProposed, .networkStalled, .networkResumed:
             Rule(.administration, .admin, .single, .network)
         }

@@ -30,6 +30,20 @@ extension PortalStore {
         try await queue.read { try Self.mailboxes("account = \(account) AND address NOTNULL", $0) }
     }
 
+    /// Notifies the users of an address on their pages, at most once a day.
+    package func noteRejection(of address: String, at now: Timestamp) async throws {
+        let notices: [Notice] = try await read(
+            "SELECT * FROM mailbox WHERE \(address) IN (address, pending) AND account > 0"
+        ) { row in
+            row.key("public_key").map {
+                Notice(
+                    kind: .mailRejected, account: row.account("account"),
+                    source: "\($0.hex) \(CivilDay(now))", time: now, user: $0)
+            }
+        }
+        try await write(notifying: notices)
+    }
+
     package func mute(_ topics: [NoticeTopic], for key: PublicKey) async throws {
         let names: String = topics.map(\.rawValue).joined(separator: ",")
         try await write("UPDATE mailbox SET muted = \(names) WHERE public_key = \(key)")

@@ -123,15 +123,24 @@ struct OverviewPage: VisitorPage {
         var own = FleetAccount(
             account, roles: visitor.roles,
             totals: totals)
+        if let author = account.suspension?.by {
+            own.suspendedBy = try await client.names(of: [author])[author]
+        }
         if !clients.isEmpty {
             own.totals = try await client.totals(TotalsQuery(own.id, year: totals.year))
         }
         let all = try await loader.withUploads([own] + clients, at: now)
         let recovery: Attention = .pendingRecovery(
             mayCancel: !visitor.isClient && visitor.roles.contains(.admin))
+        var reminders: [Attention] = account.recovery?.due == nil ? [] : [recovery]
+        if !own.totals.devices.counts.isEmpty,
+            let due = try await client.approvalDeadline(of: own.id, at: now)
+        {
+            reminders.append(.approvalsDue(from: due))
+        }
         return OverviewModel(
             now: now, account: all[0], totals: totals, clients: Array(all.dropFirst()),
-            reminders: account.recovery?.due == nil ? [] : [recovery])
+            reminders: reminders)
     }
 
     private func endedReservations(

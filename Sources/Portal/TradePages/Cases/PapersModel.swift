@@ -21,6 +21,8 @@ struct PapersModel {
     var flagged: Set<DeviceID> = []
     var reports: [DeviceID: ScreenReport] = [:]
     var pageNumber: Int = 1
+    /// Whether the network has announced approvals, for which older reviews do not count.
+    var needsCoverage: Bool = false
     var months: [DeviceID: [V1.DeviceMonth]] = [:]
 
     var shown: ArraySlice<V1.Device> {
@@ -29,7 +31,9 @@ struct PapersModel {
 
     var pageCount: Int { max(1, (devices.count + Self.pageSize - 1) / Self.pageSize) }
 
-    func isApproved(_ device: V1.Device) -> Bool { device.review?.document == thread.number }
+    func isApproved(_ device: V1.Device) -> Bool {
+        device.review?.document == thread.number && (device.coverage != nil || !needsCoverage)
+    }
 
     func isDoubtful(_ device: V1.Device) -> Bool {
         findings[device.id] != nil || flagged.contains(device.id)
@@ -43,6 +47,7 @@ struct PapersModel {
         }
         var model: PapersModel = PapersModel(
             thread: thread, declined: thread.declinedDevices, devices: devices)
+        model.needsCoverage = try await client.startOfApprovals() != nil
         model.flagged = Set(flagged)
         try await model.findLookAlikes(client)
         for device in devices {

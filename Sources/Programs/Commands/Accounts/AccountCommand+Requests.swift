@@ -49,6 +49,7 @@ extension AccountCommand {
                 registration.map { .registerAccount($0) } ?? .changeKeys(.with { $0.add = grants }),
                 signedBy: key, for: to, network: network, at: node.client.clock.now)
             try NewFile.write(Array(file.text.utf8), to: out)
+            file.warnWithoutTakeoverKey()
             node.answer(
                 ["file": .string(out), "fingerprint": .string(file.fingerprint)],
                 or: "Send \(out) to \(recipient.name), and confirm its fingerprint by phone: "
@@ -89,6 +90,7 @@ extension AccountCommand {
                 parsing: KeyFile.readStart(of: file, count: RequestFile.byteLimit + 1))
             try await request.check(for: signing.signer())
             for (label, value) in request.facts { Output.note("\(label): \(value)") }
+            request.warnWithoutTakeoverKey()
             for namesake in try await signing.client.namesakes(
                 of: request.registration?.legalName ?? "")
             {
@@ -100,5 +102,16 @@ extension AccountCommand {
             let new: V1.AccountRegistered? = receipt.events.first(V1.AccountRegistered.self)
             signing.report(receipt, new.map { "\($0.account)  \($0.status)" } ?? "key added")
         }
+    }
+}
+
+extension RequestFile {
+    fileprivate func warnWithoutTakeoverKey() {
+        guard registration?.kind == .authority, registration?.takeoverKey.isEmpty == true else {
+            return
+        }
+        Output.note(
+            "unsafe: this member could not regain its account: make the request with --takeover-key"
+        )
     }
 }

@@ -79,7 +79,7 @@ struct AccountCommand: AsyncParsableCommand {
         }
 
         private func line(_ event: V1.AccountRegistered) -> String {
-            let pending = event.status == .pending ? "  waits for the initiative" : ""
+            let pending = event.status == .pending ? "  waits for approval" : ""
             return "\(event.account)  \(name.isEmpty ? "(individual)" : name)\(pending)"
         }
     }

@@ -31,6 +31,9 @@ extension AuthorityCommand {
                 as the network permits if omitted.
                 """)
         var effective: Moment?
+        @Option(help: .proposalReason) var reason: String?
+        @Flag(help: "Also approve it, which proposing alone does not.") var approve: Bool = false
+        @Flag(help: .withoutQuorum) var force: Bool = false
 
         func run() async throws {
             guard !(add + remove + replace + rotate).isEmpty else {
@@ -59,7 +62,28 @@ extension AuthorityCommand {
                 let seat = try shown.seat(name)
                 action.changes.append(.with { $0.to = seat })
             }
-            try await signing.submit(.proposeAuthorityChange(action), reporting: progress)
+            try await submit(action)
+        }
+
+        private func submit(_ action: ProtoProposeAuthorityChange) async throws {
+            try await signing.check(reason: reason)
+            try await Membership(signing.client).outlook(
+                for: action.changes, at: effective?.timestamp ?? .maximum)?.after.requireQuorum(
+                    unlessForced: force)
+            var receipt: FinalReceipt = try await signing.submit(.proposeAuthorityChange(action))
+            let number: LogIndex = receipt.index
+            if let reason {
+                _ = try await signing.submit(Administration.comment(on: number, reason).action)
+            }
+            if approve {
+                let approval: AuthorityApproval = try await .init(
+                    of: number.rawValue, signing.client)
+                if try approval.change?.approvals.contains(signing.account()) == false {
+                    receipt = try await signing.submit(approval.action)
+                }
+            }
+            signing.report(receipt, receipt.sentence(progress))
+            await signing.showBallot(number)
         }
     }
 
@@ -76,9 +100,10 @@ extension AuthorityCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The change, as authority list shows it.") var change: LogIndex
         @OptionGroup var question: Question
+        @Flag(help: .withoutQuorum) var force: Bool = false
 
         func run() async throws {
-            try await PendingCommand.approve([change.rawValue], signing, question)
+            try await PendingCommand.approve([change.rawValue], signing, question, force: force)
         }
     }
 

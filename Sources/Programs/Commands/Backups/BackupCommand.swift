@@ -33,7 +33,7 @@ struct BackupCommand: AsyncParsableCommand {
         var backup = try NodeBackup(settingsFile: config, to: target)
         let manifest: BackupManifest
         do {
-            manifest = try await BackupFile.filling(directory) {
+            manifest = try await NewDirectory(directory, for: .backup).fill {
                 try await backup.write(keys: keys, replaying: replay)
             }
         } catch {

@@ -101,26 +101,4 @@ enum BackupFile {
         guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
         return FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
     }
-
-    /// Runs `body` on a directory that is missing or empty, and empties it again after a failure.
-    static func filling<Value>(
-        _ directory: String, _ body: () async throws -> Value
-    ) async throws -> Value {
-        let files = FileManager.default
-        let existed = files.fileExists(atPath: directory)
-        guard !existed || (try? files.contentsOfDirectory(atPath: directory))?.isEmpty == true
-        else {
-            throw ClientFailure.failed("\(directory) already exists: name a new or empty directory")
-        }
-        try NewFile.makePrivateDirectory(directory)
-        do {
-            return try await body()
-        } catch {
-            for name in (try? files.contentsOfDirectory(atPath: directory)) ?? [] {
-                try? files.removeItem(atPath: "\(directory)/\(name)")
-            }
-            if !existed { rmdir(directory) }
-            throw error
-        }
-    }
 }

@@ -10,7 +10,11 @@ enum DatabaseCopy {
     /// Writes one consistent state of a database to a new private file, and checks that file.
     static func make(of source: String, at target: String) throws {
         let file = try BackupFile.create(target)
-        _ = try run("VACUUM INTO '\(target.replacing("'", with: "''"))'", on: source)
+        if source.hasSuffix("/documents.sqlite") {
+            try copyInSteps(source, to: target)
+        } else {
+            _ = try run("VACUUM INTO '\(target.replacing("'", with: "''"))'", on: source)
+        }
         try file.synchronize()
         let fault = try run("PRAGMA integrity_check(\(Int32.max))", on: target) { line in
             // SQLite 3.40 reports NULL in every row of a table whose key is not its first
@@ -18,6 +22,40 @@ enum DatabaseCopy {
             line != "ok" && !line.hasPrefix("NULL value in withdrawn.")
         }
         if let fault { throw ClientFailure.failed("the copy of \(source) is damaged: \(fault)") }
+    }
+
+    /// A reader blocks the writers of a file without a write-ahead log, and this one may be large.
+    ///
+    /// Writers get their turn between the steps. SQLite then starts over, so the steps grow.
+    private static func copyInSteps(_ source: String, to target: String) throws {
+        var input: OpaquePointer?
+        var output: OpaquePointer?
+        defer {
+            sqlite3_close(input)
+            sqlite3_close(output)
+        }
+        guard sqlite3_open_v2(source, &input, SQLITE_OPEN_READWRITE, nil) == SQLITE_OK,
+            sqlite3_busy_timeout(input, busyMilliseconds) == SQLITE_OK,
+            sqlite3_open_v2(target, &output, SQLITE_OPEN_READWRITE, nil) == SQLITE_OK,
+            // The caller syncs the copy, when the source is no longer locked.
+            sqlite3_exec(output, "PRAGMA synchronous = OFF", nil, nil, nil) == SQLITE_OK,
+            let backup = sqlite3_backup_init(output, "main", input, "main")
+        else { throw ClientFailure.failed("cannot back up \(source): it cannot be opened") }
+        defer { sqlite3_backup_finish(backup) }
+        var pages: Int32 = 4_096
+        var remaining: Int32 = .max
+        var status: Int32 = sqlite3_backup_step(backup, pages)
+        while status == SQLITE_OK {
+            if sqlite3_backup_remaining(backup) >= remaining {
+                pages = Int32(clamping: Int(pages) * 2)
+            }
+            remaining = sqlite3_backup_remaining(backup)
+            status = sqlite3_backup_step(backup, pages)
+        }
+        guard status == SQLITE_DONE else {
+            throw ClientFailure.failed(
+                "cannot back up \(source): \(String(cString: sqlite3_errstr(status)))")
+        }
     }
 
     /// SQLite's first complaint about a file; nil if it has none, or cannot check the file now.

@@ -24,7 +24,7 @@ struct NodeBackup {
     var data: String { configuration.data }
 
     init(settingsFile: String, to target: String) throws {
-        configuration = try NodeConfiguration.load(file: settingsFile, flags: [:])
+        configuration = try NodeConfiguration.asStarted(settingsFile)
         self.settingsFile = settingsFile
         self.target = target
     }
@@ -117,6 +117,13 @@ struct NodeBackup {
 
     private mutating func copySettings() throws {
         try copy(settingsFile, as: "node.json")
+        let overrides: [String: CanonicalJSON] = NodeConfiguration.environmentSettings(
+            of: settingsFile)
+        if !overrides.isEmpty {
+            try NodeConfiguration.update("\(target)/node.json", with: overrides)
+            files["node.json"] = .init(
+                path: "node.json", sha256: try BackupFile.read("\(target)/node.json"))
+        }
         let named: [(setting: String, source: String?, path: String)] = [
             ("genesis", configuration.genesis, "genesis.json"),
             ("peers", configuration.peers, "peers.json"),

@@ -37,7 +37,7 @@ struct RestoreCommand: AsyncParsableCommand {
             let checked = keys == nil ? "complete; --keys also checks its keys" : "complete"
             return say(manifest, ["\(backup) is \(checked)"])
         }
-        try await BackupFile.filling(to) {
+        try await NewDirectory(to, for: .node).fill {
             try read(manifest, into: to)
             try writeSettings(manifest, in: to)
             guard manifest.hasPortal else { return }
@@ -92,27 +92,12 @@ struct RestoreCommand: AsyncParsableCommand {
 
     /// Points the settings at the restored files.
     private func writeSettings(_ manifest: BackupManifest, in directory: String) throws {
-        let path = directory + "/node.json"
-        var problems: [String] = []
-        var settings = try NodeConfiguration.settings(in: path, &problems)
         // Relative paths start at the settings file, so the directory can be moved.
-        settings["data"] = "."
+        var settings: [String: CanonicalJSON] = ["data": "."]
         for file in manifest.files + manifest.keys {
             if let setting = file.setting { settings[setting] = .string(file.path) }
         }
-        var node: [String: CanonicalJSON] = [:]
-        for (key, value) in settings {
-            let parts = key.split(separator: ".", maxSplits: 1).map(String.init)
-            guard parts.count == 2 else {
-                node[key] = value
-                continue
-            }
-            var group = node[parts[0]]?.object ?? [:]
-            group[parts[1]] = value
-            node[parts[0]] = .object(group)
-        }
-        let whole: CanonicalJSON = ["node": .object(node)]
-        try DurableFile.replace(path, with: whole.canonicalBytes)
+        try NodeConfiguration.update(directory + "/node.json", with: settings)
     }
 
     private func portalLosses(_ manifest: BackupManifest) -> [String] {

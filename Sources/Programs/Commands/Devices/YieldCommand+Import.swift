@@ -45,7 +45,12 @@ extension YieldCommand {
                 action.yield = row.value
                 return ProtoTransactionBody.OneOf_Action.setYield(action)
             }
-            try await signer.submit(all: changes, channel: .cli)
+            if isShared, try await signer.client.first(.openProposals) != nil {
+                // Another member may have proposed some of them, which would end a batch.
+                for change in changes { _ = try await signer.submit(change) }
+            } else {
+                try await signer.submit(all: changes, channel: .cli)
+            }
             let (set, same) = (UInt64(changes.count), UInt64(table.count - changes.count))
             let done: String = isShared ? "proposed" : "set"
             signing.node.answer(

@@ -61,6 +61,11 @@ struct NetworkSafety {
         func add(_ problem: String, _ remedy: String, if isUnsafe: Bool) {
             if isUnsafe { risks.append(Risk(problem: problem, remedy: remedy)) }
         }
+        // Yields come first, since they would take a vote after the switch to production.
+        add(
+            "every country has a desert's yield",
+            isFounded ? "run drec yield import with the packaged yields.csv" : production,
+            if: !hasYields)
         add(
             "one key governs", largestHolding < quorum ? production : "add members with seats",
             if: parameters.sharedControl == 0)
@@ -72,10 +77,6 @@ struct NetworkSafety {
         add(
             "history may be years old", production,
             if: parameters.historyLimitSeconds > ProtoParameters.productionHistorySeconds)
-        add(
-            "every country has a desert's yield",
-            isFounded ? "run drec yield import with the packaged yields.csv" : production,
-            if: !hasYields)
         add(
             "no takeover key for \(withoutTakeoverKey.commaSeparated)",
             isFounded

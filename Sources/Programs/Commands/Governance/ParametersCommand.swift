@@ -62,6 +62,7 @@ struct ParametersCommand: AsyncParsableCommand {
         @Flag(
             help: "Shared control, a week's notice, a year of history, and approvals in 180 days.")
         var production = false
+        @Option(help: .proposalReason) var reason: String?
         @OptionGroup var question: Question
 
         private var rules: UInt64? {
@@ -101,12 +102,17 @@ struct ParametersCommand: AsyncParsableCommand {
             }
             action.effective = effective?.timestamp.rawValue ?? 0
             if action.parameters.sharedControl > before.sharedControl { try await listDecisions() }
-            try await signing.submit(.setParameters(action)) { (event: V1.GovernanceChanged) in
+            try await signing.submit(.setParameters(action), reason: reason) {
+                (event: V1.GovernanceChanged) in
                 "from \(event.effective): \(changes.joined(separator: ", "))"
             }
             if production {
                 Output.note(
                     "approvals are required from \(Timestamp(action.parameters.approvalsFrom))")
+            }
+            if production, action.parameters.sharedControl == 0 {
+                Output.note(
+                    "shared control stays off, since one account holds a quorum of the seats")
             }
             if later != nil {
                 Output.note("note: a pending change will replace this one later")

@@ -13,7 +13,7 @@ struct PendingCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pending",
         abstract: "List, approve and cancel proposals and scheduled changes.",
-        subcommands: [List.self, Approve.self, Cancel.self])
+        subcommands: [List.self, Approve.self, Reject.self, Explain.self, Cancel.self])
 
     /// All that is scheduled or waits, as members of a JSON object and as lines.
     static func everything(_ client: NodeClient) async throws -> (
@@ -45,32 +45,20 @@ struct PendingCommand: AsyncParsableCommand {
         let accounts = try await client.all(ListResource.accounts(status: .pending).withJSON)
         add("accounts", accounts) { "account  \($0.id)  \($0.kind)  \($0.legalName ?? "")" }
         let changes = try await client.all(ListResource.authorityChanges.withJSON)
-        add("authorities", changes.filter { $0.value.isOpen }) {
-            "authorities  \(AuthorityCommand.line(change: $0))"
-        }
+        members["authorities"] = .array(changes.filter { $0.value.isOpen }.map(\.json))
         let proposals = try await client.allIfSupported(ListResource.openProposals.withJSON) ?? []
         members["proposals"] = .array(proposals.map(\.json))
-        lines += proposals.reversed().map(\.value).flatMap { proposal -> [String] in
-            let next: Phrase = V1.ProposalChanged.nextStep(
-                opens: proposal.opens, expires: proposal.expires, isEmergency: proposal.emergency,
-                at: now)
-            let votes: String = "    \(proposal.votes) of \(proposal.quorum) approvals. \(next)"
-            return description(of: proposal) + [votes]
-        }
+        let membership: Membership = try await .init(client)
+        lines += try await Ballot.all(
+            proposals.reversed().map(\.value), membership.changes, in: membership, client
+        ).flatMap(\.lines)
         return (members, lines)
     }
 
-    /// A heading, and a line for each value.
-    static func description(of proposal: V1.Proposal) -> [String] {
-        let values: [String] = proposal.values.map { value in
-            let old: String = value.old.map { "\($0.isEmpty ? "none" : $0) → " } ?? ""
-            return "    \(value.label): \(old)\(value.new.isEmpty ? "none" : value.new)"
-        }
-        return ["proposal  \(proposal.entry)  \(proposal.title), by \(proposal.proposer)"] + values
-    }
-
     /// Checks all of them and shows what they change, before the first is signed.
-    static func approve(_ numbers: [UInt64], _ signing: SigningOptions, _ question: Question)
+    static func approve(
+        _ numbers: [UInt64], _ signing: SigningOptions, _ question: Question, force: Bool
+    )
         async throws
     {
         var approvals: [AuthorityApproval] = []
@@ -78,12 +66,22 @@ struct PendingCommand: AsyncParsableCommand {
             approvals.append(try await AuthorityApproval(of: number, signing.client))
         }
         let proposals: [V1.Proposal] = approvals.compactMap(\.proposal)
-        proposals.flatMap(description).forEach(Output.note)
-        if !proposals.isEmpty {
-            try question.ask(
-                "You approve \(proposals.count.counted("proposal")).", mustBeAnswered: true)
-        }
-        for approval in approvals {
+        let ballots: [Ballot] = try await Ballot.all(
+            proposals, approvals.compactMap(\.change), in: Membership(signing.client),
+            signing.client)
+        ballots.flatMap(\.lines).forEach(Output.note)
+        for ballot in ballots { try ballot.outlook?.after.requireQuorum(unlessForced: force) }
+        // Scripts have always approved changes of the authorities without --yes.
+        try question.ask(
+            "You approve \(ballots.count.counted("proposal")).", mustBeAnswered: !proposals.isEmpty)
+        for (index, approval) in approvals.enumerated() {
+            // An earlier one of these may have had the same subject.
+            if index > 0, let number = approval.proposal?.entry,
+                try await signing.client.find(.proposal(number))?.status == .lapsed
+            {
+                Output.note("\(number) has lapsed meanwhile: propose it again if you still want it")
+                continue
+            }
             let receipt: FinalReceipt = try await submit(approval, signing)
             let state: Phrase? = receipt.events.first(V1.ProposalChanged.self)?
                 .phrase(at: WallClock.command.now)
@@ -118,6 +116,7 @@ struct PendingCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "Numbers or ranges, as pending list shows them.") var proposals: [String]
         @OptionGroup var question: Question
+        @Flag(help: .withoutQuorum) var force: Bool = false
 
         func run() async throws {
             var numbers: [UInt64] = []
@@ -127,7 +126,7 @@ struct PendingCommand: AsyncParsableCommand {
             guard !numbers.isEmpty else {
                 throw ClientFailure.refused("none of these proposals awaits your approval")
             }
-            try await PendingCommand.approve(numbers, signing, question)
+            try await PendingCommand.approve(numbers, signing, question, force: force)
         }
 
         private func numbers(in text: String) async throws -> [UInt64] {

@@ -6,8 +6,10 @@ import Foundation
 final class TokenSession {
     private typealias Attribute = (type: CK_ATTRIBUTE_TYPE, value: [UInt8])
 
-    /// The DER form of the object identifier of Ed25519 (RFC 8410).
-    private static let curve: [UInt8] = [0x06, 0x03, 0x2B, 0x65, 0x70]
+    /// Ed25519 in DER: its object identifier (RFC 8410), and its name, which Yubico's modules need.
+    private static let curves: [[UInt8]] = [
+        [0x06, 0x03, 0x2B, 0x65, 0x70], [0x13, 0x0C] + "edwards25519".utf8,
+    ]
 
     private let address: TokenAddress
     private let module: CK_FUNCTION_LIST
@@ -32,14 +34,11 @@ final class TokenSession {
 
     /// The 32 bytes of the public key; nil if the token has no key of that label.
     func publicKey() throws -> [UInt8]? {
-        guard let object = try find(CKO_PUBLIC_KEY) else { return nil }
-        var point: [UInt8] = Array(repeating: 0, count: 256)
-        let length: Int = try point.withUnsafeMutableBytes { buffer in
-            var wanted: CK_ATTRIBUTE = CK_ATTRIBUTE(
-                type: CKA_EC_POINT, pValue: buffer.baseAddress, ulValueLen: UInt(buffer.count))
-            try check(module.C_GetAttributeValue(handle, object, &wanted, 1))
-            return Int(wanted.ulValueLen)
-        }
+        // A YubiHSM shows no key before the login.
+        if try find(CKO_PUBLIC_KEY, named) == nil { try logIn() }
+        guard let object = try half(CKO_PUBLIC_KEY, pairedWith: CKO_PRIVATE_KEY) else { return nil }
+        let point: [UInt8] = try value(CKA_EC_POINT, of: object)
+        let length: Int = point.count
         // Tokens give the point either bare or as a DER octet string.
         guard length == 32 || length == 34 && point.starts(with: [0x04, 0x20]) else {
             throw ClientFailure.failed("the token's key \(address.object) is not an Ed25519 key")
@@ -50,9 +49,24 @@ final class TokenSession {
     /// Makes a key whose private half never leaves the token.
     func generate() throws {
         try logIn()
-        let shared: [Attribute] = [(CKA_LABEL, Array(address.object.utf8)), (CKA_TOKEN, [1])]
+        var shared: [Attribute] = named + [(CKA_TOKEN, [1])]
+        if address.id == nil { shared.append((CKA_ID, try unusedID())) }
+        var status: CK_RV = generate(shared, curve: Self.curves[0])
+        if status != CKR_OK { status = generate(shared, curve: Self.curves[1]) }
+        try check(status)
+    }
+
+    /// A YubiHSM's ids have two bytes.
+    private func unusedID() throws -> [UInt8] {
+        while true {
+            let id: [UInt8] = [.random(in: 1...254), .random(in: 1...254)]
+            if try find(CKO_PRIVATE_KEY, [(CKA_ID, id)]) == nil { return id }
+        }
+    }
+
+    private func generate(_ shared: [Attribute], curve: [UInt8]) -> CK_RV {
         let open: [Attribute] = [
-            (CKA_EC_PARAMS, Self.curve), (CKA_VERIFY, [1]), (CKA_PRIVATE, [0]),
+            (CKA_EC_PARAMS, curve), (CKA_VERIFY, [1]), (CKA_PRIVATE, [0]),
         ]
         let secret: [Attribute] = [
             (CKA_SIGN, [1]), (CKA_PRIVATE, [1]), (CKA_SENSITIVE, [1]), (CKA_EXTRACTABLE, [0]),
@@ -61,19 +75,18 @@ final class TokenSession {
             mechanism: CKM_EC_EDWARDS_KEY_PAIR_GEN, pParameter: nil, ulParameterLen: 0)
         var publicHalf: CK_OBJECT_HANDLE = 0
         var privateHalf: CK_OBJECT_HANDLE = 0
-        let status: CK_RV = Self.withTemplate(shared + open) { first, firstCount in
+        return Self.withTemplate(shared + open) { first, firstCount in
             Self.withTemplate(shared + secret) { second, secondCount in
                 module.C_GenerateKeyPair(
                     handle, &mechanism, first, firstCount, second, secondCount, &publicHalf,
                     &privateHalf)
             }
         }
-        try check(status)
     }
 
     func sign(_ message: [UInt8]) throws -> [UInt8] {
         try logIn()
-        guard let key = try find(CKO_PRIVATE_KEY) else {
+        guard let key = try half(CKO_PRIVATE_KEY, pairedWith: CKO_PUBLIC_KEY) else {
             throw ClientFailure.failed("the token has no private key \(address.object)")
         }
         var mechanism: CK_MECHANISM = CK_MECHANISM(
@@ -91,10 +104,8 @@ final class TokenSession {
         try check(module.C_GetSlotList(1, nil, &count))
         var slots: [CK_SLOT_ID] = Array(repeating: 0, count: Int(count))
         if count > 0 { try check(module.C_GetSlotList(1, &slots, &count)) }
-        let found: [CK_SLOT_ID] = slots.prefix(Int(count)).filter { slot in
-            var token: CK_TOKEN_INFO = CK_TOKEN_INFO()
-            return module.C_GetTokenInfo(slot, &token) == CKR_OK
-                && token.flags & CKF_TOKEN_INITIALIZED != 0 && address.matches(token)
+        let found: [CK_SLOT_ID] = slots.prefix(Int(count)).filter {
+            address.matches($0, of: module)
         }
         guard found.count == 1 else {
             throw ClientFailure.failed(
@@ -113,11 +124,36 @@ final class TokenSession {
         isLoggedIn = true
     }
 
-    private func find(_ kind: CK_OBJECT_CLASS) throws -> CK_OBJECT_HANDLE? {
-        let template: [Attribute] = [
-            (CKA_CLASS, withUnsafeBytes(of: kind) { Array($0) }),
-            (CKA_LABEL, Array(address.object.utf8)),
-        ]
+    /// The attributes by which the URI names the key.
+    private var named: [Attribute] {
+        [(CKA_LABEL, address.label), (CKA_ID, address.id)].compactMap { type, value in
+            value.map { (type, $0) }
+        }
+    }
+
+    /// On a PIV card the two halves of a key have different labels, and share only their id.
+    private func half(_ kind: CK_OBJECT_CLASS, pairedWith other: CK_OBJECT_CLASS) throws
+        -> CK_OBJECT_HANDLE?
+    {
+        if let found = try find(kind, named) { return found }
+        guard let partner = try find(other, named) else { return nil }
+        return try find(kind, [(CKA_ID, value(CKA_ID, of: partner))])
+    }
+
+    private func value(_ type: CK_ATTRIBUTE_TYPE, of object: CK_OBJECT_HANDLE) throws -> [UInt8] {
+        try [UInt8](unsafeUninitializedCapacity: 256) { buffer, count in
+            var wanted: CK_ATTRIBUTE = .init(
+                type: type, pValue: buffer.baseAddress, ulValueLen: 256)
+            try check(module.C_GetAttributeValue(handle, object, &wanted, 1))
+            count = Int(min(wanted.ulValueLen, 256))
+        }
+    }
+
+    private func find(_ kind: CK_OBJECT_CLASS, _ attributes: [Attribute]) throws
+        -> CK_OBJECT_HANDLE?
+    {
+        let template: [Attribute] =
+            [(CKA_CLASS, withUnsafeBytes(of: kind) { Array($0) })] + attributes
         try check(Self.withTemplate(template) { module.C_FindObjectsInit(handle, $0, $1) })
         defer { _ = module.C_FindObjectsFinal(handle) }
         var objects: [CK_OBJECT_HANDLE] = [0, 0]

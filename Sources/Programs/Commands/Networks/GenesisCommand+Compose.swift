@@ -54,8 +54,10 @@ extension GenesisCommand {
                 throw ClientFailure.failed(
                     "\(peers) already exists and has other addresses; give --peers another file")
             }
-            try GenesisFile.write(document, to: file)
+            // The genesis file comes last, so that the command can be repeated after a kill.
+            try NewFile.requireFree(file)
             if !isThere { try addresses.write(to: peers) }
+            try GenesisFile.write(document, to: file)
         }
 
         private func tell(_ document: GenesisDocument, _ addresses: [String: String]) {

@@ -36,12 +36,17 @@ package enum JoinRequestFile {
             try request.replaceAccountKey(
                 with: AccountKeys.loadOrCreate(accountKey, option: "--account-key"), keys)
         }
-        let folder: String = directory + "/keys"
+        // The directory gets its name last, so a kill leaves no half of it.
+        let draft: String = URL(fileURLWithPath: directory).standardizedFileURL.path + ".unfinished"
+        try? FileManager.default.removeItem(atPath: draft)
+        let folder: String = draft + "/keys"
         try keys.write(
             in: folder, account: accountKey == nil ? folder + "/account.key" : nil,
             takeover: folder + "/takeover.key")
         try Data(request.json.canonicalBytes + [UInt8(ascii: "\n")])
-            .write(to: URL(fileURLWithPath: directory + "/join.json"))
+            .write(to: URL(fileURLWithPath: draft + "/join.json"))
+        try FileManager.default.moveItem(atPath: draft, toPath: directory)
+        try DurableFile.keepName(of: directory)
         return request
     }
 }

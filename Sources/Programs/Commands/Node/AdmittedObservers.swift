@@ -1,4 +1,5 @@
 import Client
+import NodeRuntime
 package import Peering
 import Primitives
 
@@ -7,7 +8,7 @@ package enum AdmittedObservers: Equatable, Sendable {
     case anyone
     case nobody
     /// Those whose TLS keys are in this file: one of 64 hexadecimal digits a line. Empty lines and
-    /// what follows a `#` say nothing.
+    /// what follows a `#` say nothing. The line `members` admits the observers of all members.
     case listed(String)
 
     var file: String? {
@@ -21,27 +22,32 @@ package enum AdmittedObservers: Equatable, Sendable {
         switch self {
         case .anyone: return .anyone
         case .nobody: return .listed([])
-        case .listed(let path): return .listed(try AdmittedObservers.keys(in: path, "observers"))
+        case .listed(let path):
+            return .listed(try AdmittedObservers.list(in: path, "observers").keys)
         }
     }
 
     /// TLS keys that a file lists.
     ///
     /// - Throws: ``ClientFailure/failed(_:)`` naming setting, file and line.
-    static func keys(in path: String, _ setting: String) throws -> Set<PublicKey> {
+    static func list(in path: String, _ setting: String) throws -> MemberExchange.ObserverList {
         let bytes = try KeyFile.readFile(path, limit: NodeConfiguration.byteLimit)
-        var keys: Set<PublicKey> = []
+        var list: MemberExchange.ObserverList = .init()
         let lines = String(decoding: bytes, as: UTF8.self)
             .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         for (number, line) in zip(1..., lines) {
             let said = line.prefix { $0 != "#" }.filter { $0 != " " && $0 != "\t" }
             if said.isEmpty { continue }
+            if said == "members", setting == "observers" {
+                list.admitsMembers = true
+                continue
+            }
             guard let key = PublicKey(hex: said) else {
                 throw ClientFailure.failed(
                     "\(setting): \(path), line \(number): a TLS key is 64 hexadecimal digits")
             }
-            keys.insert(key)
+            list.keys.insert(key)
         }
-        return keys
+        return list
     }
 }

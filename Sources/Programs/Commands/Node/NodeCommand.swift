@@ -1,5 +1,6 @@
 import ArgumentParser
 import Client
+import Foundation
 import Ledger
 import NodeRuntime
 import Peering
@@ -13,77 +14,6 @@ struct NodeCommand: AsyncParsableCommand {
             Init.self, Run.self, Status.self, Inspect.self, BackupCommand.self,
             RestoreCommand.self, Snapshot.self, Webhook.self, SourceCommand.self,
         ])
-
-    struct Init: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "init",
-            abstract: "Create a node's data directory and configuration.",
-            discussion: """
-                An authority gives its vote key, and among several its TLS key and the others' \
-                addresses, a JSON object of host:port by their names. An observer follows the \
-                chain and answers queries without a vote; its TLS key is created if none is given.
-
-                Example: drec node init node --genesis genesis.json --vote-key vote.key \
-                --tls-key tls.key --log-key log.key --peers peers.json
-
-                Example: drec node init observer --genesis genesis.json --observer \
-                --peers peers.json
-                """)
-        @Argument(help: "The directory; created if missing.") var directory: String
-        @Option(help: "The network's genesis file.") var genesis: String
-        @Option(help: "Key file that signs votes.") var voteKey: String?
-        @Flag(
-            help: "The vote key has signed before and its record is lost: see node run --help.")
-        var hasVoted = false
-        @Flag(
-            help: """
-                The keys are of a seat that is not in the genesis file: one not yet granted \
-                or, with --has-voted, one granted since.
-                """)
-        var newcomer = false
-        @Option(help: "Key file of the connections with peers.") var tlsKey: String?
-        @Option(help: "Key file that signs the log.") var logKey: String?
-        @Option(help: "JSON file of the authorities' addresses.") var peers: String?
-        @Flag(help: "Create an observer, which has no vote.") var observer = false
-        @Option(help: "Port of the public endpoint.") var publicPort = 8080
-        @Option(help: "Port of the member endpoint.") var memberPort = 8081
-        @Option(help: "Port for peers; if omitted, this authority's port in --peers, or 7600.")
-        var peerPort: Int?
-        @Flag(help: "Print JSON.") var json = false
-
-        func run() async throws {
-            guard observer == (voteKey == nil) else {
-                throw ValidationError(
-                    observer
-                        ? "--vote-key: an observer has none"
-                        : "--vote-key is missing; --observer makes a node without one")
-            }
-            guard !observer || !hasVoted else {
-                throw ValidationError("--has-voted: an observer has no vote")
-            }
-            guard !observer || !newcomer else {
-                throw ValidationError("--newcomer: an observer gets no seat")
-            }
-            try NodeFiles.create(
-                NodeSetup(
-                    directory: directory, genesis: genesis, voteKey: voteKey,
-                    hasVoted: hasVoted, isNewcomer: newcomer, tlsKey: tlsKey,
-                    logKey: logKey, peers: peers, publicPort: publicPort,
-                    memberPort: memberPort, peerPort: peerPort ?? announcedPort ?? 7600))
-            let answer: CanonicalJSON = ["configuration": .string("\(directory)/node.json")]
-            Output.line(json ? Output.escaped(answer) : "created \(directory)/node.json")
-        }
-
-        /// The port of this authority's join request. Faults of the files are reported later.
-        private var announcedPort: Int? {
-            guard let peers, let voteKey, let key = try? KeyFile.load(voteKey).publicKey,
-                let own = try? GenesisFile.load(genesis).authorities.first(where: {
-                    $0.voteKey == key
-                })
-            else { return nil }
-            return try? PeersFile.load(peers).addresses[own.name]?.port
-        }
-    }
 
     struct Run: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -156,12 +86,22 @@ struct NodeCommand: AsyncParsableCommand {
                 "logKey": logKey, "peer.host": peerHost, "peer.port": peerPort,
                 "peers": peers, "observers": observers, "log.level": logLevel,
             ].compactMapValues { $0 }
+            let folder: String? = config.map {
+                URL(fileURLWithPath: $0).deletingLastPathComponent().path
+            }
+            for path in [folder, data].compactMap(\.self)
+            where NewDirectory(path, for: .node).isUnfinished {
+                throw ClientFailure.failed(
+                    "\(path) is unfinished: repeat its drec node init or drec node restore")
+            }
             var configuration = try NodeConfiguration.load(file: config, flags: flags)
             if resumeSigning {
                 configuration.signingWord = ResumeConfirmation(
                     without: without, givesUpLostBlocks: giveUpLostBlocks)
             }
-            try await NodeRunner.run(configuration)
+            try await NodeRunner.run(configuration) {
+                config.map(NodeConfiguration.recordEnvironment)
+            }
         }
     }
 
@@ -235,7 +175,7 @@ struct NodeCommand: AsyncParsableCommand {
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            let configuration = try NodeConfiguration.asStarted(config)
             try await ChainInspector(configuration: configuration, isJSON: json)
                 .run(replay: replay || rebuild, rebuild: rebuild, snapshot: snapshot)
         }

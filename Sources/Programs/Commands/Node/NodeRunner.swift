@@ -21,7 +21,8 @@ import Wire
 
 /// Puts a node together and runs it until it is told to stop.
 enum NodeRunner {
-    static func run(_ configuration: NodeConfiguration) async throws {
+    /// - Parameter locked: called once no other node can be using the directory.
+    static func run(_ configuration: NodeConfiguration, locked: () -> Void = {}) async throws {
         if let name = SignatureSelfTest.firstFailure() { throw NodeError.signatureProfile(name) }
         let logger = makeLogger(configuration)
         let site = try site(configuration)
@@ -29,9 +30,11 @@ enum NodeRunner {
         MetricsSystem.bootstrap(metrics)
         try FileOwner.check(configuration.data)
         let lock = try DirectoryLock(directory: configuration.data)
+        locked()
         let files = FileWatch(
             data: configuration.data,
-            needsBackups: configuration.portal != nil || configuration.peers == nil)
+            needsBackups: configuration.portal != nil || configuration.peers == nil
+                || configuration.voteKey != nil)
         let shares = ShareBook(configuration.shares)
         let genesis = try GenesisFile.load(configuration.genesis)
         let store = try NodeFiles.openChain(at: NodeFiles.chain(configuration.data), genesis)
@@ -50,9 +53,10 @@ enum NodeRunner {
         await documents.eraseWithdrawn()
         let events = EventFeed(gateway: node.gateway)
         // Stopped in reverse order: the announcement, then the ports, and the driver last.
-        let optional: [(any Service)?] = [node.peering, node.follower, node.erasures, documents]
+        let members: MemberExchange? = .init(node) { try? configuration.observerList() }
+        let optional: [(any Service)?] = [node.peering, node.follower, node.erasures, members]
         var services: [any Service] = [node.driver, DamageWatch(node, logger: logger)]
-        services += optional.compactMap(\.self) + [ClaimIndexer(node, logger: logger)]
+        services += optional.compactMap(\.self) + [documents, ClaimIndexer(node, logger: logger)]
         services += [node.cosigner, webhooks(node, events, configuration, logger)]
         let ports = HTTPPorts(
             node: node, site: site, events: events, metrics: metrics,
@@ -62,7 +66,10 @@ enum NodeRunner {
         let portal = try await portal(configuration, store, profiles, ports)
         services += portal?.services ?? []
         services.append(
-            TroubleWatch(node, checks(files, documents, portal, ports.failures), logger: logger))
+            TroubleWatch(
+                node,
+                checks(files, documents, portal, ports.failures)
+                    + memberChecks(node, configuration), logger: logger))
         let limit = StopLimit(logger)
         let last: [(any Service)?] = [StoppingNotice(node.health), portal?.gracePeriod, limit]
         services += last.compactMap(\.self)
@@ -193,13 +200,17 @@ enum NodeRunner {
         _ configuration: NodeConfiguration, _ store: ChainStore
     ) throws -> ProfileAudience {
         let readers = try configuration.profileReaders.map {
-            try AdmittedObservers.keys(in: $0, "profileReaders")
+            try AdmittedObservers.list(in: $0, "profileReaders").keys
         }
         guard let name = configuration.profilesFrom else {
             return ProfileAudience(readers: readers ?? [])
         }
         guard configuration.voteKey == nil else {
             throw ClientFailure.failed("profilesFrom: an authority asks all others for profiles")
+        }
+        // A later member's observer starts from a chain that does not know its authority yet.
+        if let key = PublicKey(hex: name) {
+            return ProfileAudience(readers: readers ?? [], source: key)
         }
         let members = try store.authorities().members
         guard let member = members.first(where: { $0.name.utf8.elementsEqual(name.utf8) }),

@@ -43,7 +43,7 @@ struct NodeSetting {
             "which observers may connect: `anyone`, `none`, or a file of their TLS keys"),
         NodeSetting(
             "profileReaders", "none", "file of the observers that get [profiles](#profiles)"),
-        NodeSetting("profilesFrom", "none", "authority from which an observer gets profiles"),
+        NodeSetting("profilesFrom", "none", "an observer's own authority, by name or TLS key"),
         NodeSetting("public.host", host, "address that the public port listens on"),
         NodeSetting("public.port", String(publicPort), "port for pages and queries for everybody"),
         NodeSetting(

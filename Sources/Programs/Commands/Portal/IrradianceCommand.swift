@@ -20,7 +20,7 @@ struct IrradianceCommand: AsyncParsableCommand {
     @Flag(help: "Print JSON.") var json: Bool = false
 
     func run() async throws {
-        let configuration: NodeConfiguration = try NodeConfiguration.load(file: config, flags: [:])
+        let configuration: NodeConfiguration = try NodeConfiguration.asStarted(config)
         guard configuration.portal != nil else {
             throw ClientFailure.failed("\(config) has no portal")
         }

@@ -41,8 +41,7 @@ struct PlatformCommand: AsyncParsableCommand {
                 """) var certified: CertifiedEvidence?
 
         func run() async throws {
-            let configuration: NodeConfiguration = try NodeConfiguration.load(
-                file: config, flags: [:])
+            let configuration: NodeConfiguration = try NodeConfiguration.asStarted(config)
             guard let portal = configuration.portal else {
                 throw ClientFailure.failed(
                     "\(config) has no portal: give it one, \"portal\": {\"port\": 8082}")

@@ -25,8 +25,7 @@ struct PortalCommand: AsyncParsableCommand {
         @Flag(help: "Print JSON.") var json: Bool = false
 
         func run() async throws {
-            let configuration: NodeConfiguration = try NodeConfiguration.load(
-                file: config, flags: [:])
+            let configuration: NodeConfiguration = try NodeConfiguration.asStarted(config)
             guard configuration.portal != nil,
                 try await PortalFiles.open(configuration).store.unlock(login.lowercased())
             else { throw ClientFailure.refused("this portal has no locked login \(login)") }
@@ -56,7 +55,7 @@ struct PortalCommand: AsyncParsableCommand {
 
         func run() async throws {
             let roles = try KeyRoles(naming: roles, "--roles")
-            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            let configuration = try NodeConfiguration.asStarted(config)
             guard let portal = configuration.portal else {
                 throw ClientFailure.failed(
                     "\(config) has no portal: give it one, \"portal\": {\"port\": 8082}")

@@ -31,7 +31,7 @@ extension NodeCommand.Snapshot {
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            let configuration = try NodeConfiguration.asStarted(config)
             let genesis = try GenesisFile.load(configuration.genesis)
             let manifest = try await SnapshotVerbs.create(
                 file, data: configuration.data, genesis: genesis)

@@ -24,7 +24,7 @@ struct SourceCommand: AsyncParsableCommand {
         @Option(help: "The node's configuration file, JSON.") var config: String
 
         func open() throws -> (files: PartnerSourceFile, context: PortalContext) {
-            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            let configuration = try NodeConfiguration.asStarted(config)
             guard configuration.portal != nil else {
                 throw ClientFailure.failed(
                     "\(config) has no portal, which is needed to record the readings: give it one, "

@@ -43,7 +43,7 @@ struct VendorOptions: ParsableArguments {
             }
         }
         let folder: String? = try config.map {
-            PortalFiles.folder(try NodeConfiguration.load(file: $0, flags: [:]).data)
+            PortalFiles.folder(try NodeConfiguration.asStarted($0).data)
                 + "/connectors"
         }
         let catalogue: ConnectorCatalogue = ConnectorCatalogue(folder: folder)

@@ -58,5 +58,6 @@ extension ActionCommand {
     func submit(_ value: Value, remark: String = "") async throws {
         let receipt = try await signing.submit(Self.action.wrap(value))
         signing.report(receipt, sentence(value, receipt) + remark)
+        if receipt.proposal != nil { await signing.showBallot(receipt.index) }
     }
 }

@@ -161,24 +161,21 @@ struct SigningOptions: ParsableArguments {
     ) async throws {
         let receipt: FinalReceipt = try await submit(action, extraKeys: extraKeys)
         report(receipt, sentence)
-        await showProposal(of: receipt)
+        if receipt.proposal != nil { await showBallot(receipt.index) }
     }
 
     /// The same, with a sentence about one of the transaction's events.
     func submit<Event: V1.Event>(
-        _ action: ProtoTransactionBody.OneOf_Action, reporting sentence: (Event) -> String
+        _ action: ProtoTransactionBody.OneOf_Action, reason: String? = nil,
+        reporting sentence: (Event) -> String
     ) async throws {
+        try await check(reason: reason)
         let receipt = try await submit(action)
+        if let reason, receipt.proposal != nil {
+            _ = try await submit(Administration.comment(on: receipt.index, reason).action)
+        }
         report(receipt, receipt.sentence(sentence))
-        await showProposal(of: receipt)
-    }
-
-    /// Lets a proposer see a mistyped value. The transaction is final, so this must not fail.
-    private func showProposal(of receipt: FinalReceipt) async {
-        guard !json, let made = receipt.proposal, made.status == .open,
-            let proposal = try? await client.find(.proposal(made.proposal))
-        else { return }
-        PendingCommand.description(of: proposal).forEach(Output.note)
+        if receipt.proposal != nil { await showBallot(receipt.index) }
     }
 
     /// Prints the final transaction as JSON, or else the sentence.
@@ -187,7 +184,7 @@ struct SigningOptions: ParsableArguments {
             Output.raw(receipt.bytes)
         } else {
             let place = "entry \(receipt.entry), transaction \(receipt.id.prefix(12))…"
-            let proposal: String? = receipt.proposal?.phrase(at: WallClock.command.now).description
+            let proposal: String? = receipt.proposalState(at: WallClock.command.now)?.description
             Output.line("\(proposal ?? sentence)  (\(place))")
         }
     }

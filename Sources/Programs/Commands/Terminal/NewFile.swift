@@ -15,7 +15,7 @@ enum NewFile {
     /// Writes a file where there is none.
     static func write(_ bytes: [UInt8], to path: String) throws {
         try requireFree(path)
-        try Data(bytes).write(to: URL(fileURLWithPath: path))
+        try Data(bytes).write(to: URL(fileURLWithPath: path), options: .atomic)
     }
 
     /// Makes a directory that only its owner may enter, and those above it, unless it is there.

@@ -28,7 +28,7 @@ extension NodeCommand.Webhook {
 
         /// - Throws: ``ClientFailure``.
         func open() throws -> WebhookFiles {
-            WebhookFiles(data: try NodeConfiguration.load(file: config, flags: [:]).data)
+            WebhookFiles(data: try NodeConfiguration.asStarted(config).data)
         }
 
         /// Changes the list of targets, which one process at a time does; then tells what came of

@@ -9,6 +9,7 @@ extension Auditor {
         /// The account that holds each seat.
         var accounts: [PublicKey: UInt64] = [:]
         var noticeSeconds: UInt64 = 0
+        fileprivate var hasDevices: Bool = false
         fileprivate var proposals: [UInt64: Proposal] = [:]
         /// The sources of the yields that were decided.
         fileprivate(set) var decided: [String] = []
@@ -17,16 +18,18 @@ extension Auditor {
     fileprivate struct Proposal {
         let source: String
         let proposer: UInt64
-        let time: UInt64
+        let opens: UInt64
         var approvers: Set<UInt64>
         var isOpen: Bool = true
     }
 
     mutating func followProposals(_ body: ProtoTransactionBody, entry: UInt64, at time: UInt64) {
         switch body.action {
+        case .registerDevices: governance.hasDevices = true
         case .setYield(let action):
             governance.proposals[entry] = Proposal(
-                source: action.yield.source, proposer: body.account, time: time,
+                source: action.yield.source, proposer: body.account,
+                opens: time + (governance.hasDevices ? governance.noticeSeconds : 0),
                 approvers: [body.account])
         case .approveAuthorityChange(let action): approve(action.change, by: body.account, at: time)
         case .withdrawAuthorityChange(let action):
@@ -41,7 +44,7 @@ extension Auditor {
 
     private mutating func approve(_ number: UInt64, by account: UInt64, at time: UInt64) {
         guard var proposal = governance.proposals[number] else { return }
-        if !proposal.isOpen || time < proposal.time + governance.noticeSeconds {
+        if !proposal.isOpen || time < proposal.opens {
             report("S24", "A\(account) approved proposal \(number) outside its time of voting")
         }
         proposal.approvers.insert(account)

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerSchema
+package import Primitives
 package import Wire
 
 extension NodeClient {
@@ -15,6 +16,25 @@ extension NodeClient {
     /// Whether energy beyond the allowances waits for an approval now.
     func requiresApprovals() async throws -> Bool {
         try await parametersInForce().requiresApprovals(at: clock.now)
+    }
+
+    /// The coming day from which an owner's energy needs an approval that it may lack.
+    package func approvalDeadline(of owner: AccountID, at now: Timestamp) async throws -> Timestamp?
+    {
+        let start: Timestamp = try await .init(parametersInForce().approvalsFrom)
+        guard start > now else { return nil }
+        let page = try await page(.devices(owner: owner, status: .active))
+        return page.next != nil || page.items.contains { $0.coverage == nil } ? start : nil
+    }
+
+    /// Reviews before this time cover no readings; nil if no approvals are announced.
+    package func startOfApprovals() async throws -> Timestamp? {
+        try await parametersInForce().approvalsFrom > 0 ? start(ofRules: 9) : nil
+    }
+
+    /// Whether members can give reasons and vote no.
+    package func takesComments() async throws -> Bool {
+        try await rulesInForce() >= ActionName.commentOnProposal.firstRules
     }
 
     /// Whether the rules for documents, sales and consents are in force.

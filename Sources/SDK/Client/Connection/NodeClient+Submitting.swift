@@ -28,6 +28,11 @@ extension NodeClient {
             throw ClientFailure.unsettled(transaction: pending.id.hex, pending.reason)
         }
         let failure = failure(answer, MemberResource.transactions.path)
+        if failure.reason.code == .alreadySo, failure.reason.field?.hasSuffix("/proposal") == true,
+            let number = answer.problem?.limit
+        {
+            throw AlreadyProposed(number: LogIndex(number))
+        }
         if [.nonceUsed, .nonceTooOld].contains(failure.reason.code) {
             throw NonceTaken(failure: failure)
         }
@@ -86,6 +91,13 @@ struct NonceTaken: Error {
     let failure: ClientFailure
 }
 
+/// The action equals an open proposal.
+struct AlreadyProposed: Error, CustomStringConvertible {
+    let number: LogIndex
+
+    var description: String { "it is already proposed as \(number)" }
+}
+
 /// A transaction that is refused for one of its items; the others may be valid.
 struct ItemRefused: Error {
     let index: Int
@@ -99,6 +111,8 @@ package struct FinalReceipt: Sendable {
     package let events: V1.Events
     /// The node's response, untouched.
     package let bytes: [UInt8]
+    /// Whether it is that of an earlier, equal proposal, so that nothing new was recorded.
+    package internal(set) var isRepeated: Bool = false
 
     /// - Parameter isMinimal: whether the response was requested without its events.
     init(_ answer: NodeClient.Answer, isMinimal: Bool = false) throws {

@@ -26,7 +26,7 @@ extension RefusalCode {
             .alreadyApproved, .alreadyReported, .alreadyAttested, .stands:
             Phrase("Nothing more needs to be done.")
         case .accountUnknown, .recipientInvalid: Phrase("Check the account's number.")
-        case .accountNotActive: Phrase("Ask the initiative to activate it.")
+        case .accountNotActive: Phrase("Ask a member of the network to have it activated.")
         case .notAuthorised: Phrase("Ask the account's administrator for the role.")
         case .sponsorNotPermitted, .accountKindNotPermitted, .notAnAuthority, .reservationForeign,
             .notRegistrar:

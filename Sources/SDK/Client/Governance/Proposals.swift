@@ -17,7 +17,24 @@ extension ListResource<V1.Proposal> {
     }
 }
 
+extension NodeClient {
+    func receipt(ofRepeated proposal: LogIndex) async throws -> FinalReceipt {
+        var receipt: FinalReceipt = try .init(
+            Answer(status: 200, bytes: await bytes(.entry(proposal))))
+        receipt.isRepeated = true
+        if let made = receipt.proposal { ProposalLog.current?.add(made) }
+        return receipt
+    }
+}
+
 extension FinalReceipt {
+    /// The state of the proposal that the transaction made or repeated.
+    package func proposalState(at now: Timestamp) -> Phrase? {
+        guard isRepeated else { return proposal?.phrase(at: now) }
+        return Phrase(
+            "Proposal {number} already says this. Members can approve that one.", ["number": entry])
+    }
+
     /// The proposal that the transaction made, in place of carrying its action out.
     package var proposal: V1.ProposalChanged? {
         events.all(V1.ProposalChanged.self).first { $0.proposal == index }

@@ -10,6 +10,7 @@ package enum Administration: Equatable, Sendable {
     case suspend(AccountID, ProtoSuspensionReason = .unspecified)
     /// No roles end the delegation.
     case delegate(AccountID, KeyRoles)
+    case comment(on: LogIndex, String, against: Bool = false)
     case removeKeys([PublicKey])
     case cancelYield(CountryCode, effective: Timestamp)
     case revokeAttestation(LogIndex, attestor: AccountID, ProtoRevocationReason)
@@ -24,6 +25,13 @@ package enum Administration: Equatable, Sendable {
                 .with {
                     $0.delegate = id.rawValue
                     $0.roles = roles.rawValue
+                })
+        case .comment(let proposal, let reason, let against):
+            .commentOnProposal(
+                .with {
+                    $0.proposal = proposal.rawValue
+                    $0.against = against
+                    $0.reason = reason.split(whereSeparator: \.isWhitespace).joined(separator: " ")
                 })
         case .removeKeys(let keys): .changeKeys(.with { $0.remove = keys.map { Data($0.bytes) } })
         case .cancelYield(let country, let effective):

@@ -8,6 +8,7 @@ package import Wire
 package struct AuthorityApproval: Sendable {
     /// Nil for a change of the authorities.
     package let proposal: V1.Proposal?
+    package private(set) var change: V1.AuthorityChange?
     package let action: ProtoTransactionBody.OneOf_Action
 
     /// Checks that each newcomer has named a block of this node's chain. The ledger cannot, since
@@ -32,6 +33,7 @@ package struct AuthorityApproval: Sendable {
                     english: "the change #\(change) is \(found.status): it needs no approval",
                     or: Phrase("This proposal is no longer open.")))
         }
+        self.change = found
         let joins: [V1.Join] = try await client.all(.authorityJoins).flatMap(\.joins)
         for seat in found.changes.compactMap(\.to) { try await Self.check(seat, joins, client) }
     }

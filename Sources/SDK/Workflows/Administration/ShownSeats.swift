@@ -39,7 +39,7 @@ package struct ShownSeats {
 }
 
 extension ProtoAuthorityValue {
-    fileprivate init(_ seat: V1.Seat) {
+    init(_ seat: V1.Seat) {
         self.init()
         account = seat.account.rawValue
         name = seat.name

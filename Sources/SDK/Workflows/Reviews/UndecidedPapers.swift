@@ -19,14 +19,23 @@ struct UndecidedPapers {
             .documents(party: account, kind: .evidence))
         let replies: [LogIndex: [V1.DocumentHeader]] = Dictionary(
             grouping: headers.filter { $0.author == account }, by: \.thread)
-        let reviews: [LogIndex: [Review]] = try await Self.reviews(by: account, business.client)
+        let start: Timestamp = try await business.client.startOfApprovals() ?? Timestamp(0)
+        let reviews: [LogIndex: [Review]] = try await Self.reviews(
+            by: account, validFrom: start, business.client)
         // A revision of the papers reopens them.
         func answers(to papers: V1.DocumentHeader) -> (
             replies: [V1.DocumentHeader], reviews: [Review]
         ) {
-            (
-                replies[papers.number, default: []].filter { $0.number > papers.entry },
-                reviews[papers.number, default: []].filter { $0.entry > papers.entry }
+            let all: [Review] = reviews[papers.number, default: []].filter {
+                $0.entry > papers.entry
+            }
+            // So does a switch to approvals, for which older reviews do not count.
+            let current: [Review] = all.filter { !$0.isOutdated }
+            let since: Timestamp = all.count > current.count ? start : Timestamp(0)
+            return (
+                replies[papers.number, default: []].filter {
+                    $0.number > papers.entry && $0.time >= since
+                }, current
             )
         }
         var untouched: [V1.DocumentHeader] = []
@@ -65,10 +74,13 @@ struct UndecidedPapers {
     private struct Review {
         let entry: LogIndex
         let devices: DeviceRanges
+        let isOutdated: Bool
     }
 
     /// By the number of their papers.
-    private static func reviews(by account: AccountID, _ client: NodeClient) async throws
+    private static func reviews(
+        by account: AccountID, validFrom start: Timestamp, _ client: NodeClient
+    ) async throws
         -> [LogIndex: [Review]]
     {
         var reviews: [LogIndex: [Review]] = [:]
@@ -78,7 +90,9 @@ struct UndecidedPapers {
                 continue
             }
             reviews[review.document, default: []].append(
-                Review(entry: entry.entry, devices: DeviceRanges(kept: review.devices)))
+                Review(
+                    entry: entry.entry, devices: DeviceRanges(kept: review.devices),
+                    isOutdated: entry.time < start && !review.devices.isEmpty))
         }
         return reviews
     }

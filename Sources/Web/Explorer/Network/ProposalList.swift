@@ -55,11 +55,18 @@ struct ProposalList {
         for account in value.approvals {
             approvers.append(try await names.link(AccountID(account)))
         }
+        var comments: [HTML] = []
+        for comment in value.comments {
+            let vote: HTML = comment.against ? .badge(tr("Votes no"), .bad) : .empty
+            let name: HTML = try await names.link(AccountID(comment.account))
+            comments.append("\(name) \(vote) \(user: comment.reason)")
+        }
         let isOpen: Bool = value.status == .open
         let votes: HTML = tr("{part} of {total}", ["part": record.votes, "total": record.quorum])
         let facts: HTML = .facts([
             (tr("Proposed by"), try await names.link(AccountID(value.proposer))),
             (tr("Approved by"), approvers.joined(by: ", ")),
+            (tr("Comments"), comments.joined(by: "<br>")),
             (tr("Approvals"), isOpen ? votes : .empty),
             (tr("Voting opens"), isOpen ? .time(seconds: value.opens) : .empty),
             (tr("Voting ends"), isOpen ? .time(seconds: value.expires) : .empty),

@@ -26,6 +26,9 @@ struct OperationAnswer: Described {
         Field("clockOffsetMilliseconds", .optional(.small)) { $0.status.clockOffsetMilliseconds }
         Field("uptimeMilliseconds", .number) { $0.status.uptimeMilliseconds }
         Field("webhooks", .list(webhook)) { $0.status.webhooks }
+        Field("runningKeys", Kind.list(.hash).later { $0.isEmpty }) {
+            $0.status.running?.map { Data($0.bytes) } ?? []
+        }
         Field("stalledBecause", .optional(.text), "In one line.") { $0.status.stalledBecause }
     }
 

@@ -4,10 +4,9 @@ import SwiftProtobuf
 import Wire
 
 extension RecordedHistory {
-    /// The actions of rules 9.
-    mutating func useRules9() throws {
+    mutating func useRules(_ rules: UInt64) throws {
         var parameters = Self.parameters
-        parameters.rules = 9
+        parameters.rules = rules
         try apply(
             .cancelPending(.with { $0.effective = scheduled }), as: Self.initiative,
             by: "initiative")
@@ -17,6 +16,11 @@ extension RecordedHistory {
                 as: Self.initiative, by: "initiative")
             parameters.scalerPpm += 1
         }
+    }
+
+    /// The actions of rules 9.
+    mutating func useRules9() throws {
+        try useRules(9)
         try apply(
             .setRate(.with { ($0.currency, $0.micro) = ("USD", 850_000) }), as: Self.initiative,
             by: "initiative")

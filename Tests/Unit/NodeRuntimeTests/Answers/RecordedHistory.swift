@@ -61,6 +61,7 @@ struct RecordedHistory {
         try restateClaim()
         try recall()
         try inspect()
+        try commentOnProposal()
     }
 
     /// The time of the next block, in seconds.

@@ -50,6 +50,7 @@ extension V1 {
         case withdrawOffer(WithdrawOffer)
         case buy(Buy)
         case setRate(Quote)
+        case commentOnProposal(CommentOnProposal)
         case transferUnits(TransferUnits)
         case extendOffer(ExtendOffer)
         case reduceOffer(ReduceOffer)
@@ -119,6 +120,7 @@ extension V1.Action {
         case .offer: self = .offer(try .init(from: decoder))
         case .withdrawOffer: self = .withdrawOffer(try .init(from: decoder))
         case .buy: self = .buy(try .init(from: decoder))
+        case .commentOnProposal: self = .commentOnProposal(try .init(from: decoder))
         case .setRate: self = .setRate(try .init(from: decoder))
         case .transferUnits: self = .transferUnits(try .init(from: decoder))
         case .extendOffer: self = .extendOffer(try .init(from: decoder))
@@ -185,6 +187,7 @@ extension V1.Action {
         case .withdrawOffer: .withdrawOffer
         case .buy: .buy
         case .setRate: .setRate
+        case .commentOnProposal: .commentOnProposal
         case .transferUnits: .transferUnits
         case .extendOffer: .extendOffer
         case .reduceOffer: .reduceOffer

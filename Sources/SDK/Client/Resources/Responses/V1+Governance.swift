@@ -68,6 +68,7 @@ extension V1 {
         package let refusal: String?
         package var proposer: AccountID?
         package let status: ProtoAuthorityChangeStatus
+        package var comments: [ProposalComment]?
     }
 
     /// An added, removed or replaced authority.

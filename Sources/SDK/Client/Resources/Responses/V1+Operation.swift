@@ -18,6 +18,8 @@ extension V1 {
         package let troubles: [Trouble]?
         package let uptimeMilliseconds: UInt64
         package let webhooks: [Webhook]
+        /// The TLS keys of the nodes that run; nil if this node cannot see newcomers.
+        package var runningKeys: [PublicKey]?
     }
 
     /// The node's state in the consensus protocol.

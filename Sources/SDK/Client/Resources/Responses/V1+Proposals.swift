@@ -16,6 +16,21 @@ extension V1 {
         package let expires: Timestamp
         package let emergency: Bool
         package let ended: Timestamp?
+        package var comments: [ProposalComment]?
+    }
+
+    /// A member's latest reason for or against a proposal.
+    package struct ProposalComment: Response {
+        package let account: AccountID
+        package let against: Bool
+        package let reason: String
+    }
+
+    /// The action that records such a reason.
+    package struct CommentOnProposal: Response {
+        package let proposal: LogIndex
+        package let against: Bool
+        package let reason: String
     }
 
     /// A value of a proposal, and the one that it replaces, as people read them.

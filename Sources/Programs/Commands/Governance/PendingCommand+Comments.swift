@@ -1,0 +1,55 @@
+import ArgumentParser
+import Client
+import Primitives
+import Wire
+import Workflows
+
+extension PendingCommand {
+    struct Reject: AsyncParsableCommand {
+        static let configuration: CommandConfiguration = .init(
+            commandName: "reject",
+            abstract: "Vote no on a proposal or a change of the authorities.",
+            discussion: """
+                It withdraws your approval, if you gave one. You can still approve later.
+
+                Example: drec pending reject 57 --reason "South is down" --key member.key \
+                --account A3
+                """)
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "Its number, as pending list shows it.") var proposal: LogIndex
+        @Option(help: .proposalReason) var reason: String?
+
+        func run() async throws {
+            guard
+                try await signing.client.find(.authorityChange(proposal.rawValue))?.status
+                    != .approved
+            else {
+                throw ClientFailure.refused(
+                    "a quorum has approved \(proposal): to stop it, run drec pending cancel")
+            }
+            try await signing.submit(
+                Administration.comment(on: proposal, reason ?? "", against: true).action,
+                saying: "you vote no on \(proposal)")
+        }
+    }
+
+    struct Explain: AsyncParsableCommand {
+        static let configuration: CommandConfiguration = .init(
+            commandName: "explain", abstract: "Give your reason for a proposal.",
+            discussion: """
+                It replaces your earlier reason, and does not change your vote.
+
+                Example: drec pending explain 57 --reason "Accredited in May" --key member.key \
+                --account A2
+                """)
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "Its number, as pending list shows it.") var proposal: LogIndex
+        @Option(help: .proposalReason) var reason: String
+
+        func run() async throws {
+            try await signing.submit(
+                Administration.comment(on: proposal, reason).action,
+                saying: "your reason for \(proposal) is recorded")
+        }
+    }
+}

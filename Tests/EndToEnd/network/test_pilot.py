@@ -1,0 +1,239 @@
+"""A pilot's year on a production network, one chapter for each journey.
+
+The operators' commands come from the manual. The story keeps its own books, and checks the ledger by them.
+"""
+
+import collections
+import datetime
+import os
+import random
+import re
+import shutil
+
+import pytest
+from harness.consortium import Consortium, Member, manual, number_in
+from harness.portal_client import PASSWORD, Client
+from harness.processes import poll
+from harness.settings import ROOT, SEED
+
+pytestmark = pytest.mark.heavy
+#: The short form sends each season's readings in one file, the long form in five.
+FILES_PER_SEASON = 1 if os.environ.get("DREC_TIER") == "quick" else 5
+PLANTS = {
+    "D1": ("KEN", -0.1, 34.8, "Africa/Nairobi"),
+    "D2": ("IND", 25.6, 85.1, "Asia/Kolkata"),
+    "D3": ("HTI", 18.5, -72.3, "America/Port-au-Prince"),
+}
+CENTS_PER_MWH = 2_500
+
+
+class Pilot(Consortium):
+    def __init__(self):
+        super().__init__(["first", "south", "east", "west"], with_observers=["first", "south"])
+        self.south = self.members["south"]
+        self.chance = random.Random(SEED)
+        self.next_day = self.today + datetime.timedelta(1)
+        self.generated = collections.Counter()
+        #: The kWh of each sale, by its number.
+        self.sold = {}
+
+    def act(self, service, line):
+        self.catch_up(service)
+        return service.drec(line)
+
+    def admit(self, kind, name):
+        self.first.authority.drec(manual("First-day", "account request", {"auditor": kind, "Clear View Audits": name}))
+        account = self.first.sign(manual("First-day", "account admit", {"auditor": kind}) + " --yes").stdout.split()[0]
+        self.approve(
+            number_in(self.first.sign(manual("First-day", "account approve", {"A5": account}))), "south", "east"
+        )
+        return f" --key {self.first.home}/{kind}.key --account {account}"
+
+    def register(self, kind, sponsor):
+        key = self.folder / f"{kind}.key"
+        done = sponsor.sign(f"account register --kind {kind} --name {kind} --country KEN --new-key {key}")
+        return f" --key {key} --account {done.stdout.split()[0]}"
+
+    def log_in(self, member, login, signs):
+        link = self.act(member.observer, manual("Configure", "portal invite") + signs).stdout.strip()
+        person = Client(member.port + 2)
+        person.join(link, login)
+        return person
+
+    def await_seats(self, count):
+        for service in self.running:
+            poll(service.operation, lambda service=service: len(service.operation()["authorities"]) == count)
+            service.await_connections(count)
+
+    def the_first_day_needs_no_notice(self):
+        self.auditor = self.admit("auditor", "Clear View Audits")
+        registrar = self.admit("registry", "Example Registry").split()[-1]
+        line = manual("First-day", "programme set", {"/usr/share/drec/genesis": f"'{ROOT}/Genesis'", "A7": registrar})
+        self.approve(number_in(self.first.sign(line)), "south", "east")
+        self.seller = self.register("developer", self.south)
+        self.buyer = self.register("buyer", self.first)
+        self.log_in(self.south, "sam", self.seller)
+        assert not any(self.first.authority.json("pending list").values())
+        assert "unsafe" not in self.first.observer.drec(manual("Install", "node status")).stdout
+
+    def an_auditor_approves_three_plants(self):
+        for country, latitude, longitude, _ in PLANTS.values():
+            self.act(
+                self.south.observer,
+                f"device register --external-id {country} --capacity-kw 20 --country {country} "
+                f"--commissioned 2024-01-01 --latitude {latitude} --longitude {longitude}" + self.seller,
+            )
+        papers = self.act(
+            self.south.observer,
+            f"document send --to {self.auditor.split()[-1]} --subject Plants "
+            "--devices D1..3 --note Visited --own-attributes yes" + self.seller,
+        )
+        self.act(self.first.observer, f"review approve {number_in(papers)}" + self.auditor)
+        self.project = number_in(
+            self.act(
+                self.south.observer,
+                "project publish --name Kisumu --devices D1 --story School "
+                f"--price {CENTS_PER_MWH / 100} --currency EUR --consent yes" + self.seller,
+            )
+        )
+
+    def a_season_passes(self):
+        for _ in range(FILES_PER_SEASON):
+            self.pass_days(120 // FILES_PER_SEASON)
+            rows = ["device,date,timezone,Generation (Wh)"]
+            while self.next_day < self.today - datetime.timedelta(1):
+                for device, (country, _, _, zone) in PLANTS.items():
+                    energy = self.chance.randrange(45_000, 65_000)
+                    self.generated[device] += energy
+                    rows.append(f"{country},{self.next_day},{zone},{energy}")
+                self.next_day += datetime.timedelta(1)
+            (self.folder / "days.csv").write_text("\n".join(rows))
+            self.act(self.south.observer, f"readings submit {self.folder}/days.csv --quiet" + self.seller)
+
+    def a_sale_crosses_members(self, buyers_node, quantity):
+        poll("the project's page arrives", lambda: buyers_node.get(f"/v1/pages/{self.project}"))
+        sale = number_in(
+            self.act(
+                buyers_node, f"sale request --project {self.project} --quantity {quantity} --billing Acme" + self.buyer
+            )
+        )
+        self.act(
+            self.south.observer,
+            f"sale accept {sale} --invoice-number N{sale} --address Kisumu --bank KCB" + self.seller,
+        )
+        self.act(buyers_node, f"sale paid {sale}" + self.buyer)
+        self.act(self.south.observer, f"sale deliver {sale}" + self.seller)
+        self.sold[sale] = quantity
+
+    def a_fifth_member_joins_without_a_restart(self):
+        fifth = self.members["fifth"] = Member(self, "fifth", has_observer=True, page="Authorities")
+        fifth.receive(self.first, "genesis.json", "peers.json")
+        made = fifth.authority.drec(
+            f"{manual('Authorities', 'node init')}{fifth.ports} --with-observer {fifth.observer.home}/node"
+        )
+        key = re.search(r"[0-9a-f]{64}", made.stderr)[0]
+        fifth.authority.start()
+        poll(
+            "both sides log the refusal",
+            lambda: "not admitted" in fifth.authority.log.read_text() and key in self.first.authority.log.read_text(),
+        )
+        with (self.first.home / "node/observers").open("a") as file:
+            print(key, file=file)
+        fifth.authority.await_connections(4)
+        self.act(fifth.authority, manual("Authorities", "account request"))
+        self.first.receive(fifth, "fifth.request.json")
+        fifth.account = self.first.sign(manual("Authorities", "account admit") + " --yes").stdout.split()[0]
+        fifth.sign(manual("Authorities", "authority join"))
+        self.approve(number_in(self.first.sign(manual("Authorities", "authority propose --add"))), "south", "east")
+        self.a_season_passes()
+        self.await_seats(5)
+        fifth.observer.start()
+        self.await_seats(5)
+        account = fifth.observer.get(f"/v1/accounts/{fifth.account}")
+        assert account["status"] == "active"
+        assert account["takeoverKey"] == fifth.authority.drec("key show member/keys/takeover.key").stdout.strip()
+
+    def a_member_leaves(self):
+        change = number_in(self.first.sign(manual("Authorities", "authority propose --remove", {"south": "west"})))
+        self.approve(change, "south", "east", "fifth")
+        west = self.members.pop("west").authority
+        self.a_season_passes()
+        self.await_seats(4)
+        poll(
+            west.operation,
+            lambda: not any(peer["connected"] and not peer["self"] for peer in west.operation()["authorities"]),
+        )
+        west.kill()
+
+    def a_member_loses_its_disk(self):
+        def page(start, service):
+            vault = self.folder / f"vault-{service.home.name}"
+            return manual("Back-up-and-restore", start, {"/backup/": f"{vault}/", "/media/": f"{vault}/"})
+
+        for service in self.south.services:
+            service.drec(page("node backup", service))
+        self.a_sale_crosses_members(self.first.observer, 800)
+        # Reading the sale at the buyer's member stores its invoice there.
+        self.act(self.first.observer, f"sale show {max(self.sold, key=int)}" + self.buyer)
+        for service in self.south.services:
+            service.kill()
+            shutil.rmtree(service.home)
+            service.home.mkdir()
+            service.drec(page("node restore .* --to", service))
+            service.start()
+        self.south.observer.await_connections(4)
+        poll(
+            "the observer knows that its authority is silent",
+            lambda: "NOT SIGNING" in self.south.observer.drec("node status", None).stdout,
+        )
+        self.south.authority.kill()
+        self.south.authority.start(by_hand=manual("Back-up-and-restore", "node run"))
+        self.await_seats(4)
+        self.a_sale_crosses_members(self.first.observer, 200)
+        self.south.observer.await_troubles()
+        assert Client(self.south.port + 2).ask("POST", "/my/login", {"login": "sam", "password": PASSWORD})[0] == 303
+
+    def the_buyer_reports(self):
+        node = self.first.observer
+        start = self.today - datetime.timedelta(self.days + 1)
+        (node.home / "use.csv").write_text(f"site,country,start,end,kWh\nShop,KEN,{start},{self.today},500\n")
+        self.act(
+            node,
+            f"claim plan use.csv --beneficiary Acme --from {start} --until {self.today} --out claim "
+            f"--account {self.buyer.split()[-1]}",
+        )
+        node.drec("claim redeem claim --yes" + self.buyer)
+        node.drec("claim report claim")
+        node.drec("verify claim.zip --genesis node/genesis.json")
+        assert node.get("/v1/totals")["redeemedKilowattHours"] == 500
+
+    def the_books_agree(self):
+        poll("all nodes agree", lambda: len({service.get("/v1/status")["headHash"] for service in self.running}) == 1)
+        node = self.members["fifth"].observer
+        for device, energy in self.generated.items():
+            assert sum(month["wattHours"] for month in node.get(f"/v1/devices/{device}/months")["items"]) == energy
+        series = [series for pool in node.json("pool list")["items"] for series in pool["series"]]
+        assert sum(int(one["issuedWattHours"]) for one in series) == self.generated.total()
+        for sale, quantity in self.sold.items():
+            for reader, signs in ((node, self.buyer), (self.south.observer, self.seller)):
+                shown = reader.drec(f"sale show {sale}" + signs).stdout
+                assert re.search(rf"N{sale}\b", shown) and f"{quantity * CENTS_PER_MWH / 100_000:.2f}" in shown, shown
+        node.drec("export archive --tables --no-proofs --genesis node/genesis.json")
+        for service in self.running:
+            service.kill()
+        node.drec("verify archive --genesis node/genesis.json")
+
+
+def test_a_year_of_a_pilot():
+    pilot = Pilot()
+    pilot.start()
+    pilot.the_first_day_needs_no_notice()
+    pilot.an_auditor_approves_three_plants()
+    pilot.a_season_passes()
+    pilot.a_sale_crosses_members(pilot.first.observer, 400)
+    pilot.a_fifth_member_joins_without_a_restart()
+    pilot.a_sale_crosses_members(pilot.members["fifth"].observer, 1_200)
+    pilot.a_member_leaves()
+    pilot.a_member_loses_its_disk()
+    pilot.the_buyer_reports()
+    pilot.the_books_agree()

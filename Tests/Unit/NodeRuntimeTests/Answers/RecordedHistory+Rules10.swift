@@ -1,0 +1,15 @@
+import Ledger
+import SampleNetworks
+import SwiftProtobuf
+import Wire
+
+extension RecordedHistory {
+    /// A reason for the change of the authorities that is still open.
+    mutating func commentOnProposal() throws {
+        try useRules(10)
+        var comment = ProtoCommentOnProposal()
+        comment.proposal = 27
+        comment.reason = "A second site"
+        try apply(.commentOnProposal(comment), as: Self.initiative, by: "initiative")
+    }
+}
