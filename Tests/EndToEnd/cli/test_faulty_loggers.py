@@ -43,7 +43,8 @@ class FaultyLoggerTests(RunningNetwork):
             is_energy = answer[1] == "--kind" and "counter" not in self.logger
             return self.follow(plants, path, [*options, answer[1], "history" if is_energy else answer[2]])
         reasons = [row for row in map(json.loads, done.stdout.splitlines()) if row["status"] == "refused"]
-        for row in reasons:
+        # A period that is named in the wrong zone excuses nothing.
+        for row in reasons if any("/" in option for option in options) else []:
             self.named[row["device"]] += re.findall(r"energy from (\S+Z) to (\S+Z)", row["reason"])
         summary = json.loads(done.stdout.splitlines()[-1])
         for plant in plants if summary["accepted"] else []:
@@ -71,7 +72,6 @@ class FaultyLoggerTests(RunningNetwork):
         if starts_in_utc:
             first = file(range(days * 24 - chance.choice([0, 14])))
             self.follow(plants, first, chance.choice([[], ["--time-zone", "UTC"]]))
-            self.named.clear()
             if chance.random() < 0.5:
                 self.follow(plants, first, local)
         elif "Lifetime" in column:

@@ -55,8 +55,15 @@ class TimeZoneTests(RunningNetwork):
         self.counters(3, [9_998_000, 2_000, 6_000, 12_000], REFUSED)
         self.assertEqual([energy for _, energy in self.recorded() if energy], [3_000, 5_000, 4_000, 6_000])
 
+    def test_a_shift_is_recognised_across_an_hour_that_was_refused(self):
+        text = "Time,Yield (kWh)\n" + "".join(
+            f"2025-06-01 {hour:02}:00,{energy}\n" for hour, energy in enumerate([0.3, 4.1, 900, 9.7, 1.9], 10))
+        self.submit(text, *UTC, "--kind", "history", code=REFUSED)
+        self.submit(text.replace("900", "8"), *LOCAL, "--kind", "history", "--replace", "--yes")
+        self.assertEqual([energy for _, energy in self.recorded()], [300, 4_100, 8_000, 9_700, 1_900])
+
     def test_a_scale_that_may_be_a_place_is_a_question(self):
-        text = "Date,Thousand Oaks (kWh)\n2025-06-01,40\n2025-06-02,35\n"
+        text = "Date,Thousand Oaks yield (kWh)\n2025-06-01,40\n2025-06-02,35\n"
         self.assertIsNone(self.submit(text, code=REFUSED, says="--unit"))
         self.submit(text, "--unit", "kWh")
         self.assertEqual([energy for _, energy in self.recorded()], [40_000, 35_000])

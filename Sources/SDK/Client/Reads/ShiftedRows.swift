@@ -40,8 +40,10 @@ struct ShiftedRows {
         lit = rows.indices.filter { rows[$0].nanoWattHours.wattHours != .zero }
         var shifts: [Int: Int] = [:]
         for shift in [continuing].compactMap(\.self) + candidates() {
-            for run in lit.split(whereSeparator: { !isEqual($0, at: shift) })
-            where shift == continuing && run.startIndex == 0 || isEvident(run, at: shift) {
+            // A row that was refused the first time has no reading, and does not end a run.
+            let comparable: [Int] = lit.filter { twin(of: $0, at: shift) != nil }
+            for run in comparable.split(whereSeparator: { !isEqual($0, at: shift) })
+            where shift == continuing && run.first == lit.first || isEvident(run, at: shift) {
                 for index in run where shifts[index] == nil { shifts[index] = shift }
             }
         }
