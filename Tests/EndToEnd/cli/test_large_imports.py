@@ -245,7 +245,9 @@ class DeviceBatchTests(RunningNetwork):
         lines = [reads(name, [0], 1_000)[0] for name in [*scattered, "unknown"]]
         file = self.write("scattered.csv", "device,start,end,wh\n" + "".join(lines))
         rows = self.rows("reads", "submit", file, *self.developer, code=REFUSED)
-        self.assertEqual([scattered[row["line"] - 2] for row in rows["accepted"]], names)
+        # The unknown device sorts first. Each batch of 5,000 is reported in the order of its lines.
+        expected = [name for batch in (names[:4_999], names[4_999:]) for name in sorted(batch, key=scattered.index)]
+        self.assertEqual([scattered[row["line"] - 2] for row in rows["accepted"]], expected)
         self.assertEqual([row["line"] for row in rows["refused"]], [len(names) + 2])
 
 

@@ -48,13 +48,17 @@ class MailServer:
         path.touch(0o600)
         path.write_text(settings)
 
+    async def handle_RCPT(self, server, session, envelope, address, options):
+        if address.startswith("nobody@"):
+            return "550 5.1.1 No such user"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
     async def handle_DATA(self, server, session, envelope):
         message = email.message_from_bytes(envelope.content, policy=email.policy.strict)
         (recipient,) = envelope.rcpt_tos
         if envelope.mail_from != message["From"]:
             return "550 The sender differs from that of the envelope"
-        if recipient.startswith("nobody@"):
-            return "550 5.1.1 No such user"
         if recipient in self.unavailable:
             self.deferred.append(message)
             return "451 Try again later"

@@ -65,7 +65,8 @@ class StatusTests(unittest.TestCase):
             lines = self.told(node)
             # A trial network's unsafe settings follow the node's own state.
             unsafe = [line for line in lines if line.startswith("unsafe")]
-            self.assertIn("one key governs", unsafe[0])
+            self.assertIn("yield import", unsafe[0])
+            self.assertIn("one key governs", unsafe[1])
             self.assertLessEqual(len(lines) - len(unsafe), 6)
             self.assertRegex(lines[1], r"^last block +\d+, \d+ \w+ old; 0 transactions pending$")
             self.assertIn("of 4 connected, 3 needed", lines[2])

@@ -29,12 +29,11 @@ struct NetworkPage: VisitorPage {
         if governs, let power = Power(rawValue: values["power"]) {
             return try await PowerPage(visit: visit, power: power).form(values)
         }
-        let ballots: BallotPage = .init(visit: visit)
-        if values.filled("change") != nil { return try await ballots.page(values) }
-        let membership: Membership = try await .init(client)
-        let names: AccountNames = try await client.names(of: membership.seats.map(\.account))
-        let members: HTML =
-            try await ballots.cards(membership) + MembersView(model: membership, names: names).html
+        if values.filled("change") != nil { return try await BallotPage(visit: visit).page(values) }
+        // A user who sorts or pages the yields should not scroll past the members each time.
+        let browsesYields: Bool =
+            governs && ["yields", "yieldsSort"].contains { values.filled($0) != nil }
+        let members: HTML = browsesYields ? .empty : try await members()
         guard governs else {
             return .page(NetworkView.page(notice + members, hasProblems: !problems.isEmpty))
         }
@@ -47,6 +46,13 @@ struct NetworkPage: VisitorPage {
                 hasSharedControl: hasSharedControl,
                 unusedPowers: try await PowerPage.unusedPowers(pages.node)
             ).page)
+    }
+
+    private func members() async throws -> HTML {
+        let membership: Membership = try await .init(client)
+        let names: AccountNames = try await client.names(of: membership.seats.map(\.account))
+        return try await BallotPage(visit: visit).cards(membership)
+            + MembersView(model: membership, names: names).html
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {

@@ -47,7 +47,9 @@ struct PapersModel {
         }
         var model: PapersModel = PapersModel(
             thread: thread, declined: thread.declinedDevices, devices: devices)
-        model.needsCoverage = try await client.startOfApprovals() != nil
+        if devices.contains(where: { $0.review != nil && $0.coverage == nil }) {
+            model.needsCoverage = try await client.startOfApprovals() != nil
+        }
         model.flagged = Set(flagged)
         try await model.findLookAlikes(client)
         for device in devices {

@@ -29,7 +29,11 @@ extension NodeClient {
 
     /// Reviews before this time cover no readings; nil if no approvals are announced.
     package func startOfApprovals() async throws -> Timestamp? {
-        try await parametersInForce().approvalsFrom > 0 ? start(ofRules: 9) : nil
+        let changes: [V1.ParametersChange] = try await all(.parameters).filter {
+            $0.status != .pending && $0.parameters.rules >= 9
+        }
+        return changes.contains { $0.parameters.approvalsFrom > 0 }
+            ? changes.map(\.effective).min() : nil
     }
 
     /// Whether members can give reasons and vote no.
