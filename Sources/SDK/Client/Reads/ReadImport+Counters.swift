@@ -192,6 +192,26 @@ extension ReadImport {
         return rest + undecided.map { .init(record: $0, refusal: refusals[$0.place]) }
     }
 
+    /// The ledger checks no value of a suspended device, and would later count across its jumps.
+    mutating func rememberJumps(whileSuspended records: [Intake.ReadRecord]) async throws {
+        let counters: [Intake.ReadRecord] = records.filter {
+            $0.kind == .aggregate
+                && report.refusalNumbers[$0.place].flatMap(RefusalCode.init(number:))
+                    == .deviceSuspended
+        }
+        for rows in ReadImport.byDevice(counters) {
+            guard let first = rows.min(by: { $0.end < $1.end })?.counter,
+                let device = try await recorded.device(rows[0].externalID)
+            else { continue }
+            let plan: CounterPlan = .init(
+                rows, of: device, .init(trusted: [first.time: first.wattHours]))
+            let jumps: [CounterPlan.Step] = plan.steps.filter {
+                [.newLevel, .ignored].contains($0.verdict)
+            }
+            try await remember(jumps.map(\.record), as: .refused, onConflict: .replace)
+        }
+    }
+
     private func rememberOutcomes(of counters: [Intake.ReadRecord]) async throws {
         func refused(as codes: Set<RefusalCode?>) -> [Intake.ReadRecord] {
             counters.filter {

@@ -15,10 +15,10 @@ extension ReadImport {
         shifts = [:]
         guard recorded.payments == nil else { return records }
         // A fleet's daily file has too few rows to show a shift, and needs no request.
-        var counts: [ExternalID: Int] = earlier.mapValues { _ in 3 }
+        var counts: [ExternalID: Int] = earlier.mapValues { _ in 2 }
         for record in records { counts[record.externalID, default: 0] += 1 }
-        guard counts.values.contains(where: { $0 >= 3 }) else { return records }
-        let several: [Intake.ReadRecord] = records.filter { counts[$0.externalID, default: 0] >= 3 }
+        guard counts.values.contains(where: { $0 >= 2 }) else { return records }
+        let several: [Intake.ReadRecord] = records.filter { counts[$0.externalID, default: 0] >= 2 }
         let around: [DeviceID: [RecordedReads.Read]] = try await recorded.around(
             several, margin: Timestamp.secondsPerDay)
         var settled: Set<Intake.ReadRecord.Place> = []

@@ -146,6 +146,7 @@ package struct ReadImport: Sendable {
         while !stopped.isEmpty {
             stopped = try await follow(stopped, among: records, darkJumps: jumps)
         }
+        try await rememberJumps(whileSuspended: rows)
         try await noteUncountedEnergy(in: records, withKnownCounter: Set(known.map(\.externalID)))
     }
 

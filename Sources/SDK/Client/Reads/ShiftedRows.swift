@@ -13,6 +13,7 @@ struct ShiftedRows {
     /// A whole day is left out, since two clear days can be equal.
     static let longestShift: Int = 23 * 3_600
     private static let longRow: Int = 20 * 3_600
+    private static let widestZone: Int = 14 * 3_600
     /// The information that equal values must have, so that chance is ruled out. A run needs less
     /// if it lasts as long as there is anything to compare.
     private static let bitsOfPart: Double = 30
@@ -100,7 +101,7 @@ struct ShiftedRows {
         twin(of: index, at: shift).map { rows[index].mayCount(as: $0.row.energy) } == true
     }
 
-    /// The distances at which three or more new values are recorded, the most frequent first.
+    /// The distances at which several new values are recorded, the most frequent first.
     private func candidates() -> [Int] {
         let new: [Int] = lit.filter { !isEqual($0, at: 0) }
         guard !new.isEmpty else { return [] }
@@ -127,23 +128,20 @@ struct ShiftedRows {
             }
             for shift in found { votes[shift, default: 0] += 1 }
         }
-        return votes.filter { $0.value >= 3 }.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
-            .prefix(8).map(\.key)
+        return votes.filter { $0.value >= (lit.count == 2 ? 2 : 3) }.sorted {
+            ($1.value, $0.key) < ($0.value, $1.key)
+        }
+        .prefix(8).map(\.key)
     }
 
     private func isEvident(_ run: ArraySlice<Int>, at shift: Int) -> Bool {
         let values: [UInt64] = run.map { rows[$0].nanoWattHours.wattHours.rawValue }
+        if lit.count == 2 { return isEvident(pair: values, at: shift) }
         guard Set(values).count >= 3, run.count(where: { !isEqual($0, at: 0) }) >= 3,
             !isPeriodic(run, at: shift)
         else { return false }
-        if run.count == lit.count, abs(shift) <= 14 * 3_600 { return true }
-        var resolution: UInt64 = 0
-        for var value in values {
-            while value > 0 {
-                resolution %= value
-                swap(&resolution, &value)
-            }
-        }
+        if run.count == lit.count, abs(shift) <= Self.widestZone { return true }
+        let resolution: UInt64 = Self.resolution(of: values)
         let bits: Double = zip(values, values.dropFirst()).reduce(0) {
             $0 + log2(1 + abs(Double($1.0) - Double($1.1)) / Double(resolution))
         }
@@ -151,6 +149,30 @@ struct ShiftedRows {
         let opens: Bool = run.first == lit.first || twins.first == reads.first?.row.end
         let closes: Bool = run.last == lit.last || twins.last == reads.last?.row.end
         return bits >= (opens && closes ? Self.bitsOfWhole : Self.bitsOfPart)
+    }
+
+    /// Two values suffice if they have many digits, and came by themselves the first time too.
+    private func isEvident(pair values: [UInt64], at shift: Int) -> Bool {
+        guard Set(values).count == 2, abs(shift) <= Self.widestZone,
+            !lit.contains(where: { isEqual($0, at: 0) }),
+            let entry = twin(of: lit[0], at: shift)?.entry,
+            twin(of: lit[1], at: shift)?.entry == entry,
+            reads.count(where: { $0.entry == entry }) == 2
+        else { return false }
+        let resolution: UInt64 = Self.resolution(of: values)
+        return values.reduce(0) { $0 + log2(Double($1 / resolution)) } >= Self.bitsOfWhole
+    }
+
+    /// The greatest common divisor.
+    private static func resolution(of values: [UInt64]) -> UInt64 {
+        var resolution: UInt64 = 0
+        for var value in values {
+            while value > 0 {
+                resolution %= value
+                swap(&resolution, &value)
+            }
+        }
+        return resolution
     }
 
     /// Whether the rows repeat themselves at this distance, so that their equality shows nothing.
