@@ -5,6 +5,7 @@ import Localization
 import Markup
 import PortalCore
 import PortalKit
+import Primitives
 import Wire
 import Workflows
 
@@ -60,6 +61,10 @@ struct PowerPage: VisitorPage {
     func change(_ values: FormValues) async throws -> PortalAnswer {
         do {
             let request: Power.Request = try await power.request({ values.filled($0) }, client)
+            // An invalid reason must be refused before the proposal is made.
+            if let reason = values.filled("why") {
+                _ = try Administration.comment(on: LogIndex(0), reason)
+            }
             guard ConfirmationPage.isConfirmed(values) else { return preview(request, values) }
             if let problem = try await passwordProblem(values) {
                 return preview(request, values, problem: problem.localized)

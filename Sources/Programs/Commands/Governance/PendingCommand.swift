@@ -66,11 +66,14 @@ struct PendingCommand: AsyncParsableCommand {
             approvals.append(try await AuthorityApproval(of: number, signing.client))
         }
         let proposals: [V1.Proposal] = approvals.compactMap(\.proposal)
+        let membership: Membership = try await .init(signing.client)
         let ballots: [Ballot] = try await Ballot.all(
-            proposals, approvals.compactMap(\.change), in: Membership(signing.client),
+            proposals, approvals.compactMap(\.change), in: membership,
             signing.client)
         ballots.flatMap(\.lines).forEach(Output.note)
         for ballot in ballots { try ballot.outlook?.after.requireQuorum(unlessForced: force) }
+        try membership.outlook(approving: approvals.compactMap(\.change))?.requireQuorum(
+            unlessForced: force)
         // Scripts have always approved changes of the authorities without --yes.
         try question.ask(
             "You approve \(ballots.count.counted("proposal")).", mustBeAnswered: !proposals.isEmpty)

@@ -10,7 +10,7 @@ package struct Ballot: Sendable {
     package let number: LogIndex
     package let proposer: AccountID
     package let approvals: [AccountID]
-    package let votes: Int
+    package private(set) var votes: Int
     package let quorum: Int
     /// The accounts with a seat.
     package let voters: [AccountID]
@@ -36,10 +36,19 @@ package struct Ballot: Sendable {
         guard !ballots.isEmpty else { return [] }
         let accounts: [AccountID: V1.Account] = try await client.accounts(
             Set(ballots.flatMap { $0.voters + $0.subjects + [$0.proposer] }))
+        var suspended: [AccountID: [DeviceID]] = [:]
         for index in ballots.indices {
             ballots[index].accounts = accounts
+            if let change = ballots[index].change {
+                ballots[index].votes = membership.seats.count {
+                    change.approvals.contains($0.account) && accounts[$0.account]?.status == .active
+                }
+            }
             for member in ballots[index].subjects where ballots[index].voters.contains(member) {
-                ballots[index].suspendedDevices += try await client.devices(suspendedBy: member)
+                if suspended[member] == nil {
+                    suspended[member] = try await client.devices(suspendedBy: member)
+                }
+                ballots[index].suspendedDevices += suspended[member, default: []]
             }
         }
         return ballots

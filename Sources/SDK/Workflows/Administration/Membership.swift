@@ -20,22 +20,39 @@ package struct Membership: Sendable {
     /// Nil if the member port does not answer.
     ///
     /// - Parameter effective: changes that are approved for this time or earlier come first.
+    ///   Later ones count if they would then halt the network.
     package func outlook(for proposed: [ProtoSeatChange], at effective: Timestamp) -> (
         now: QuorumOutlook, after: QuorumOutlook
     )? {
         guard let operation else { return nil }
+        let approved: [V1.AuthorityChange] = changes.filter { $0.status != .proposed }
+            .sorted { ($0.effective, $0.change) < ($1.effective, $1.change) }
         let all: [ProtoSeatChange] =
-            changes.filter { $0.status != .proposed && $0.effective <= effective }
-            .sorted { ($0.effective, $0.change) < ($1.effective, $1.change) }.flatMap(\.seatChanges)
-            + proposed
+            approved.filter { $0.effective <= effective }.flatMap(\.seatChanges) + proposed
         let connected: [PublicKey] = seats.filter { seat in
             operation.authorities.contains { $0.name == seat.name && $0.connected }
         }.map(\.tlsKey)
         // A node that cannot see newcomers assumes that they run.
-        let assumed: [PublicKey] = connected + all.compactMap { PublicKey(bytes: $0.to.tlsKey) }
+        let assumed: [PublicKey] =
+            connected
+            + (approved.flatMap(\.seatChanges) + proposed).compactMap {
+                PublicKey(bytes: $0.to.tlsKey)
+            }
         let now: QuorumOutlook = .init(
             seats.map { ProtoAuthorityValue($0) }, running: operation.runningKeys ?? assumed)
-        return (now, now.after(all))
+        let after: QuorumOutlook = now.after(all)
+        var later: QuorumOutlook = after
+        for change in approved where change.effective > effective && !later.halts {
+            later = later.after(change.seatChanges)
+        }
+        return (now, later.halts ? later : after)
+    }
+
+    /// The result of approving several changes, each of which may be harmless by itself.
+    package func outlook(approving all: [V1.AuthorityChange]) -> QuorumOutlook? {
+        all.map(\.effective).max().flatMap {
+            outlook(for: all.flatMap(\.seatChanges), at: $0)?.after
+        }
     }
 }
 
