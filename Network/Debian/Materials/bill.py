@@ -12,7 +12,7 @@ from pathlib import Path
 
 import swift_packages
 from component import ROOT, TABLE, Component, Incomplete, Table, from_table
-from system_libraries import Toolchain, debian_components, needed_libraries, output, static_archives
+from system_libraries import Toolchain, debian_components, needed_libraries, operating_system, output, static_archives
 
 
 def find_components(program: Path, scratch: Path, toolchain: Toolchain) -> list[Component]:
@@ -22,6 +22,7 @@ def find_components(program: Path, scratch: Path, toolchain: Toolchain) -> list[
     found += toolchain.components(table["runtime"], "shared" if "libswiftCore.so" in needed else "static")
     found += debian_components([name for name in needed if not toolchain.has(name)], "shared")
     found += debian_components(static_archives(ROOT / "Sources"), "static")
+    found.append(operating_system())
     for entry in table["data"]:
         data = from_table(entry, ROOT, "static")
         data.kind = "data"

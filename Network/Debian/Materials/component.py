@@ -30,6 +30,8 @@ class Component:
     description: str = ""
     website: str = ""
     purl: str = ""
+    #: The name in the NVD, by which scanners find code that has no package.
+    cpe: str = ""
     #: The reference of the component that contains this one.
     within: str = ""
     depends_on: set[str] = field(default_factory=set)
@@ -50,6 +52,7 @@ class Component:
             "scope": "excluded" if self.linking == "none" else "required",
             "licenses": [self.licence_choice()],
             "purl": self.purl,
+            "cpe": self.cpe,
             "externalReferences": [{"type": "website", "url": self.website}] if self.website else [],
             "properties": [{"name": f"drec:{name}", "value": value} for name, value in properties],
         }
@@ -90,6 +93,8 @@ def from_table(entry: Table, folder: Path, linking: Linking, within: str = "") -
     if "version" in entry:
         component.version = ".".join(excerpts(entry["version"], folder))
         component.purl = f"pkg:generic/{component.name}@{component.version}"
+    if "cpe" in entry:
+        component.cpe = f"cpe:2.3:a:{entry['cpe']}:{component.version}:*:*:*:*:*:*:*"
     if "texts" in entry:
         parts = [excerpts(source, folder)[0].rstrip() for source in entry["texts"]]
         component.texts["LICENSE"] = "\n\n".join(parts) + "\n"

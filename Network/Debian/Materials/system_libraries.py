@@ -66,6 +66,19 @@ def static_archives(sources: Path) -> list[str]:
     return re.findall(r'link ":(.+\.a)"', "\n".join(maps))
 
 
+def operating_system() -> Component:
+    """Scanners skip Debian's packages unless the bill names their system."""
+    system = platform.freedesktop_os_release()
+    return Component(
+        reference=system["ID"],
+        name=system["ID"],
+        linking="shared",
+        kind="operating-system",
+        copyright_file="/usr/share/doc/base-files/copyright",
+        version=system.get("VERSION_ID", "unstable"),
+    )
+
+
 def debian_components(libraries: list[str], linking: Linking) -> Iterator[Component]:
     """The installed packages that own these files. A file without one is an error."""
     if not libraries:

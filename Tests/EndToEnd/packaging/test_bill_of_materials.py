@@ -76,6 +76,11 @@ class TestBill:
         assert validator.validate_str(bill.text) is None
         assert validator.validate_str(bill.text.replace('"id": "MIT"', '"id": "Ours"')) is not None
 
+    def test_scanners_find_the_system_and_the_embedded_libraries(self, bill):
+        assert [one["type"] for one in bill.components.values()].count("operating-system") == 1
+        zlib = bill.components["swift-nio-extras/zlib"]
+        assert zlib["cpe"].split(":")[3:6] == ["zlib", "zlib", zlib["version"]]
+
     def test_each_component_has_a_licence_and_drec_has_none(self, bill):
         assert "licenses" not in bill.document["metadata"]["component"]
         for name, component in bill.components.items():
