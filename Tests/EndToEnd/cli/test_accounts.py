@@ -9,6 +9,8 @@ from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 
 
 class GovernanceTests(RunningNetwork):
+    trial_because = "changes without notice"
+
     def test_parameters_change_one_by_one_and_wait_for_their_time(self):
         first = self.json("parameters", "show")["items"]
         self.assertEqual([item["status"] for item in first], ["inForce"])

@@ -283,6 +283,8 @@ class SetTests(Rooftops):
 
 
 class ReviewTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def issued(self, account):
         return sum(
             int(series["issuedWattHours"])

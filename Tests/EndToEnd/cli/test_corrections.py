@@ -26,6 +26,7 @@ def counters(*values):
 
 
 class Corrections(RunningNetwork):
+    trial_because = "readings with fixed dates"
     founding = ("--programmes", os.path.join(ROOT, "Genesis", "programmes.csv"))
 
     def setUp(self):

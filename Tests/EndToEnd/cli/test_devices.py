@@ -6,6 +6,8 @@ from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 
 
 class DeviceTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_device_changes_from_a_moment_on(self):
         device = self.device(self.developer, "changing")
         update = ["device", "update", device]
@@ -151,6 +153,7 @@ class DeviceTests(RunningNetwork):
 
 
 class ReadTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
     HEADER = "device,start,end,wh\n"
 
     def reads(self, name, device, days, wh):

@@ -19,6 +19,8 @@ def table(path):
 
 
 class EvidentTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def fleet(self, year=2023):
         """Two devices with 1.5 MWh in June and in July: the owner, its keys, the devices and the EACs."""
         self.drec("programme", "set", self.write(

@@ -24,6 +24,8 @@ ADDRESSES = {
 
 
 class FailureTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def full(self, *arguments):
         """Runs a verb whose answer meets a full disk."""
         with open("/dev/full", "w", encoding="utf-8") as disk:

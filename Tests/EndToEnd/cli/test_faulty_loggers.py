@@ -18,6 +18,7 @@ FLEET = 50 if RUNS > 1_000 else 10
 
 
 class FaultyLoggerTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
     founding = ("--yields", f"{ROOT}/Genesis/yields.csv")
 
     def register_fleet(self, plants, place):

@@ -7,6 +7,8 @@ PERIOD = ["--from", "2027-01-01", "--through", "2027-12-31", "--yes"]
 
 
 class FindingTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_only_what_matches_is_passed_on(self):
         account, owner = self.register("developer")
         _, buyer = self.register("buyer")

@@ -16,6 +16,8 @@ ALONE, TOGETHER = "/v1/transactions", "/v1/submissions"
 
 
 class FleetTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def fleet(self, count, attested=True):
         """A new developer with the devices "0", "1" and so on."""
         _, self.owner = self.register("developer")

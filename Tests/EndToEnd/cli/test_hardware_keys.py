@@ -17,6 +17,8 @@ PIN = "s3cret-4711"
 
 @unittest.skipUnless(shutil.which("softhsm2-util"), "there is no softhsm2")
 class HardwareKeyTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def setUp(self):
         super().setUp()
         self.tokens = processes.folder("drec tokens ")

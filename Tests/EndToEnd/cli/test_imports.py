@@ -22,6 +22,7 @@ from harness.settings import DREC
 
 
 class ReadsAgainTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
     WINDOWS = "device,start,end,wh\n"
     PLATFORM = "deviceExternalId,timezone,type,unit,value,startDate,endDate\n"
 
@@ -194,6 +195,7 @@ class ReadsAgainTests(RunningNetwork):
 
 
 class CarryTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
     HEADER = "device,start,end,wh\n"
 
     def submit(self, day, *options, code=0, says=()):
@@ -255,6 +257,7 @@ class CarryTests(RunningNetwork):
 class LostFractionTests(RunningNetwork):
     """Imports that end between finality and what they write into the carry file."""
 
+    trial_because = "readings with fixed dates"
     HEADER = CarryTests.HEADER
 
     def file(self, device, days):
@@ -330,6 +333,8 @@ class LostFractionTests(RunningNetwork):
 class BusyNodeTests(RunningNetwork):
     """A node that has had enough of an address for now."""
 
+    trial_because = "readings with fixed dates"
+
     def test_importers_wait_for_a_node_that_asks_for_it(self):
         columns = ("externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
                    "commissioningDate\n")
@@ -358,6 +363,8 @@ class BusyNodeTests(RunningNetwork):
 
 
 class RepeatedRowTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_row_that_stands_twice_is_recorded_once_and_told(self):
         self.device(self.developer, "twice")
         row = "twice,2022-05-{0:02}T06:00:00Z,2022-05-{0:02}T16:00:00Z,{1}\n"
@@ -383,6 +390,8 @@ class RepeatedRowTests(RunningNetwork):
 
 class LostAnswerTests(RunningNetwork):
     """The node's answer is lost between finality and the profile's upload."""
+
+    trial_because = "readings with fixed dates"
 
     def kept(self, key):
         return glob.glob(glob.escape(self.path(key)) + ".profiles-*")
@@ -453,6 +462,8 @@ class LostAnswerTests(RunningNetwork):
 
 
 class SharedKeyTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_verbs_that_use_a_key_at_once_all_succeed(self):
         def register(number):
             return subprocess.run(
@@ -495,6 +506,8 @@ class SharedKeyTests(RunningNetwork):
 
 
 class InspectTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_stopped_node_is_examined_in_json(self):
         status = self.json("node", "status")
         self.network.kill()

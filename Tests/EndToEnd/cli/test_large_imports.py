@@ -26,6 +26,8 @@ NAMES = [f"roof {number}" for number in range(DEVICES)]
 class LargeImportTests(RunningNetwork):
     """Five days of 2,100 devices are three batches, and more fractions than a carry file is rewritten for."""
 
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
@@ -209,6 +211,8 @@ class LargeImportTests(RunningNetwork):
 
 
 class TwinTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_twins_are_looked_up_together(self):
         def table(prefix):
             rows = [f"{prefix}{number},-1.2,36.8,KEN,ES100,TC120,7.{number:02},2021-04-01\n" for number in range(60)]
@@ -227,6 +231,8 @@ class TwinTests(RunningNetwork):
 
 @pytest.mark.large
 class DeviceBatchTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_batch_that_is_looked_up_ahead_sees_the_one_before(self):
         """The second batch begins with a name of the first, or with a plant like one of the first."""
         for prefix, last, counts in (("a", "a0", (5_000, 1)), ("b", "b-last", (5_001, 0))):
@@ -252,6 +258,8 @@ class DeviceBatchTests(RunningNetwork):
 
 
 class RefusedDeviceTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_many_refused_devices_do_not_each_resend_the_others(self):
         rows = [f"d{number // 2},-1.2,36.8,KEN,ES100,TC120,5,2021-03-01\n" for number in range(200)]
         file = self.write("twice.csv", HEADER + "".join(rows))

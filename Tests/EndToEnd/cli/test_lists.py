@@ -50,6 +50,8 @@ def hyphenated(name):
 
 
 class ListTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

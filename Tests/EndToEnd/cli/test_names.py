@@ -119,6 +119,8 @@ class NameTests(unittest.TestCase):
 
 
 class ValueTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_list_takes_the_values_of_a_registration(self) -> None:
         for kind, taker in (("Solar Pump", "Off-Grid Community"), ("grid-with-export", "health-facility")):
             values = ("--country", "Kenya", "--device-type", kind, "--off-taker", taker)

@@ -8,6 +8,8 @@ HEADER = "deviceExternalId,paidAt,paidDays\n"
 
 
 class PaymentTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def lantern(self, kilowatts, country="NGA"):
         """A new account with the device LANTERN."""
         self.account, self.owner = self.register("developer")

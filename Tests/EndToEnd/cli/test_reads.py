@@ -11,6 +11,8 @@ METER = "id,timestamp,value,unit\n"
 class MonthTests(RunningNetwork):
     """Each test has a device of its own, of 20 kW, or 5 where it says so."""
 
+    trial_because = "readings with fixed dates"
+
     def submit(self, text, *options, code=0, name="reads.csv"):
         return self.rows("reads", "submit", self.write(name, text), *options, *self.developer,
                          code=code)
@@ -197,6 +199,7 @@ class MonthTests(RunningNetwork):
 
 
 class DeviceFileTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
     COLUMNS = ("externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
                "commissioningDate,deviceDescription,meterSerial\n")
 
@@ -269,6 +272,8 @@ class DeviceFileTests(RunningNetwork):
 
 class UseTests(RunningNetwork):
     """What a buyer does with what an account holds."""
+
+    trial_because = "readings with fixed dates"
 
     def test_a_year_is_used_by_the_number_of_kilowatt_hours(self):
         self.device(self.developer, "source")

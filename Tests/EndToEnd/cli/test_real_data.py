@@ -19,6 +19,8 @@ DATA = os.environ.get("DREC_DATA", "")
 class RealDataTests(RunningNetwork):
     """The figures of real reads; each test has projects of its own in a developer of its own."""
 
+    trial_because = "readings with fixed dates"
+
     def owner(self):
         account, _ = self.register(
             "developer", extra=["--delegate", "A2", "--delegate-roles", "devices,metering"])
@@ -102,6 +104,7 @@ class RealDataTests(RunningNetwork):
 class RealYieldTests(RunningNetwork):
     """A network that is founded with the yields of Genesis/yields.csv."""
 
+    trial_because = "readings with fixed dates"
     founding = ("--yields", os.path.join(ROOT, "Genesis", "yields.csv"))
     owner = RealDataTests.owner
 
@@ -135,6 +138,7 @@ class RealYieldTests(RunningNetwork):
 class LowYieldTests(RunningNetwork):
     """India's yield of 1 000 kWh/kWp, set by governance on a running node."""
 
+    trial_because = "readings with fixed dates"
     owner = RealDataTests.owner
 
     def test_the_days_limit_refuses_what_it_did_not(self):

@@ -13,6 +13,7 @@ COLUMNS = ("externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,ca
 
 
 class RegistryTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
     founding = ("--programmes", os.path.join(ROOT, "Genesis", "programmes.csv"), "--units", "500")
 
     @classmethod

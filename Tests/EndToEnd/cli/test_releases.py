@@ -26,7 +26,7 @@ class ReleaseCase(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = Path(processes.folder("drec release "))
         cls.addClassCleanup(shutil.rmtree, cls.folder, ignore_errors=True)
-        cls.network = Network(str(cls.folder), observers=0)
+        cls.network = Network(str(cls.folder), observers=0, trial_because="changes without notice")
         cls.addClassCleanup(cls.network.close)
         cls.network.start()
         cls.node = cls.network.nodes[0]

@@ -17,6 +17,8 @@ def sheet(energy):
 
 
 class SavedFileTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def archive(self, name, members, change=lambda data: data):
         data = io.BytesIO()
         with zipfile.ZipFile(data, "w") as archive:

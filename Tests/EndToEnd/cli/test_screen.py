@@ -22,6 +22,8 @@ def energies():
 
 
 class ScreenTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def findings(self, *arguments):
         rows = csv.reader(self.drec("screen", *arguments, "--csv").stdout.splitlines())
         self.assertEqual(next(rows)[:4], ["device", "quarter", "detector", "value"])

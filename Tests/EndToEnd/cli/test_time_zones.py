@@ -19,6 +19,8 @@ def daylight(day, dawn=6, header="Time"):
 class TimeZoneTests(RunningNetwork):
     """Each test has a device in Nairobi, three hours ahead of UTC."""
 
+    trial_because = "readings with fixed dates"
+
     def setUp(self):
         self.name = "St. " + self._testMethodName[:56]
         self.number = self.device(self.developer, self.name)

@@ -24,7 +24,7 @@ class AttestedNetwork(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = processes.folder("drec attested ")
         cls.programmes = os.path.join(ROOT, "Genesis", "programmes.csv")
-        cls.network = Network(cls.path("net"), "--programmes", cls.programmes)
+        cls.network = Network(cls.path("net"), "--programmes", cls.programmes, trial_because="changes without notice")
         with open(cls.path("net/genesis.json"), encoding="utf-8") as file:
             genesis = json.load(file)
         genesis["parameters"]["rules"] = cls.rules

@@ -259,10 +259,10 @@ class Network:
     #: Added to that of every command.
     environment = {}
 
-    def __init__(self, folder, authorities=4, observers=1, options=()):
+    def __init__(self, folder, authorities=4, observers=1, trial_because=None):
         self.directory = os.path.join(folder, "net")
         self.drec("network", "new", self.directory, "--authorities", str(authorities),
-                  "--observers", str(observers), *options)
+                  "--observers", str(observers), *([] if trial_because else ["--production"]))
         names = ([f"node-{number}" for number in range(authorities)]
                  + [f"observer-{number}" for number in range(observers)])
         ports = iter(free_ports(3 * len(names)))

@@ -179,7 +179,7 @@ class NetworkTestCase(unittest.TestCase):
 
     @classmethod
     def found(cls):
-        return Network(cls.folder)
+        return Network(cls.folder, trial_because="changes without notice")
 
     @classmethod
     def prepare(cls):

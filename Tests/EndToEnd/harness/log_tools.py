@@ -256,7 +256,7 @@ class LogNetwork(unittest.TestCase):
         cls.folder = processes.folder("drec log ")
         cls.network = None
         try:
-            cls.network = Network(cls.folder)
+            cls.network = Network(cls.folder, trial_because="changes without notice")
             cls.network.start()
             cls.found()
         except BaseException:

@@ -50,7 +50,7 @@ class PracticeNetwork:
         (folder / "bin" / "drec").symlink_to(pathlib.Path(DREC).resolve())
         (folder / "Genesis").symlink_to(pathlib.Path(ROOT, "Genesis"))
         (folder / "papers.pdf").write_text("%PDF-1.4\n")
-        self.network = Network(str(folder / "trial"))
+        self.network = Network(str(folder / "trial"), trial_because="the manual founds one")
         self.network.start()
 
     def follow(self, text: str) -> list[tuple[Example, str]]:

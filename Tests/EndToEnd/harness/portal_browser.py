@@ -23,6 +23,8 @@ def reloaded(page):
 class PortalWalk(PortalNetwork):
     """A browser beside the network."""
 
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

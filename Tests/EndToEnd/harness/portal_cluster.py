@@ -18,7 +18,8 @@ class PortalCluster:
     def __init__(self, authorities):
         self.folder = processes.folder("drec portal ")
         # A network of one node has no port for peers.
-        self.network = Network(self.folder, authorities=authorities, observers=int(authorities == 1))
+        self.network = Network(self.folder, authorities=authorities, observers=int(authorities == 1),
+                               trial_because="readings with fixed dates")
         processes.at_end(self.network.close)
         self.node = self.network.nodes[0]
         self.port = processes.free_port()

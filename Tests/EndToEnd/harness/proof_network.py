@@ -28,6 +28,7 @@ def honest_files(folder):
 class ProofNetwork(RunningNetwork):
     """Reads of two devices by a delegate, some deferred, one over New Year; sold and redeemed."""
 
+    trial_because = "readings with fixed dates"
     # Verifiers read a founding document that has more than they need.
     founding = ("--programmes", os.path.join(ROOT, "Genesis", "programmes.csv"), "--units", "500000000")
 

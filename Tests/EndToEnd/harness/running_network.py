@@ -22,11 +22,13 @@ class RunningNetwork(unittest.TestCase):
 
     #: Options of `drec network new`.
     founding = ()
+    #: Why it is no production network, which takes only a year of history and gives a week's notice of changes.
+    trial_because = None
 
     @classmethod
     def setUpClass(cls):
         cls.folder = processes.folder("drec commands ")  # with a space in it
-        cls.network = Network(os.path.join(cls.folder, "net"), *cls.founding)
+        cls.network = Network(os.path.join(cls.folder, "net"), *cls.founding, trial_because=cls.trial_because)
         cls.configure_node()
         cls.network.start()
         cls.initiative = ["--key", cls.path("net/keys/initiative.key"), "--account", "A1"]

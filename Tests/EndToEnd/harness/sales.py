@@ -37,6 +37,8 @@ def invoice_options(bank="KCB-1234"):
 
 
 class SalesNetwork(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     def ask(self, path):
         status, body = self.network.get(path)
         self.assertEqual(status, 200, body)

@@ -11,17 +11,17 @@ from harness.settings import DREC
 
 
 class Network:
-    """A local network in a directory of its own."""
+    """A local network in a directory of its own. It is a production network unless a test gives a reason."""
 
     #: Added to the node's environment.
     variables = {}
 
-    def __init__(self, directory, *founding):
+    def __init__(self, directory, *founding, trial_because=None):
         self.directory = directory
         self.process = None
         self.public, self.member = free_port(), free_port()
         self.run("network", "new", directory, "--public-port", str(self.public),
-                 "--member-port", str(self.member), *founding)
+                 "--member-port", str(self.member), *founding, *([] if trial_because else ["--production"]))
 
     def environment(self):
         return dict(os.environ, DREC_PUBLIC=f"http://127.0.0.1:{self.public}",

@@ -11,6 +11,8 @@ from harness.running_network import FAILED, USAGE
 
 
 class BackupTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def back_up(self, name, *options):
         self.drec("node", "backup", self.path(name), "--config", self.config, *options)
         return pathlib.Path(self.path(name))

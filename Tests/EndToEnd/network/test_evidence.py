@@ -97,7 +97,7 @@ class EvidenceTests(unittest.TestCase):
     def setUp(self):
         self.folder = processes.folder("drec evidence ")
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
-        self.network = Network(self.folder)
+        self.network = Network(self.folder, trial_because="changes without notice")
         self.addCleanup(self.network.close)
         self.network.start()
 

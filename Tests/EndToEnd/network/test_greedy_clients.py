@@ -97,6 +97,8 @@ class Crowd(threading.Thread):
 
 
 class GreedyClients(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)

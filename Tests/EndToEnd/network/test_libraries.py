@@ -37,7 +37,7 @@ class LibrariesTests(unittest.TestCase):
     def setUp(self):
         self.assertTrue(calls_valid(LIBRARY, MIXED), "the older library is no older one")
         folder = processes.folder("drec libraries ")
-        self.network = Network(folder, observers=0)
+        self.network = Network(folder, observers=0, trial_because="readings with fixed dates")
         self.addCleanup(shutil.rmtree, folder, ignore_errors=True)
         self.addCleanup(self.network.close)
         older = {"LD_LIBRARY_PATH": os.path.dirname(LIBRARY)}

@@ -22,7 +22,7 @@ KILLS = 100 if os.environ.get("DREC_TIER") == "large" else 3
 
 class Consortium:
     def __init__(self):
-        self.network = Network(processes.folder("drec members "), options=["--production"])
+        self.network = Network(processes.folder("drec members "))
         processes.at_end(self.network.close)
         self.keys = os.path.join(self.network.directory, "keys")
         self.observer = self.network.nodes[4]

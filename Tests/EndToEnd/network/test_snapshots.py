@@ -21,6 +21,8 @@ pytestmark = pytest.mark.heavy
 class Snapshots(RunningNetwork):
     """A network with certificates, a snapshot of it, and a node that began with that."""
 
+    trial_because = "readings with fixed dates"
+
     def setUp(self):
         self.config = self.path("net/node-0/node.json")
         with open(self.config, encoding="utf-8") as file:
@@ -168,7 +170,7 @@ class Joining(unittest.TestCase):
     def setUp(self):
         self.folder = processes.folder("drec snapshots ")
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
-        self.network = Network(self.folder, authorities=4, observers=0)
+        self.network = Network(self.folder, authorities=4, observers=0, trial_because="changes without notice")
         self.addCleanup(self.network.close)
         self.network.start()
         self.ledger = Ledger(self.network)

@@ -33,7 +33,7 @@ def forged(folder):
 
 @pytest.mark.smoke
 def test_the_page_and_the_rules_are_those_of_a_new_network(folder):
-    network = Network(str(folder / "net"))
+    network = Network(str(folder / "net"), trial_because="readings with fixed dates")
     network.start()
     is_current = network.get("/verify") == (200, PAGE.read_bytes())
     assert is_current, STALE

@@ -16,6 +16,8 @@ def june(device="ROOF", third=400_000):
 
 
 class AttestationTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def generated(self, client):
         """What a device's page has of the month: generated, issued, redeemed, in Wh."""
         page = client.ask("GET", "/devices/D1")[2]

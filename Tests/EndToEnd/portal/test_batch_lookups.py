@@ -28,6 +28,8 @@ def counters(names, day):
 
 
 class BatchLookupTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def fleet(self, count):
         account, owner = self.register("developer")
         names = [f"home-{number}" for number in range(count)]

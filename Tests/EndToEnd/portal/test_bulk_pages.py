@@ -21,6 +21,8 @@ def fields(page, action):
 
 
 class BulkPageTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     @pytest.mark.slow
     def test_one_file_attests_all_entries_that_agree(self):
         account, school = self.register("developer")

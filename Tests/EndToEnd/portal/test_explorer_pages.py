@@ -35,6 +35,8 @@ def needs(*tools):
 class ExplorerPageTests(RunningNetwork):
     """Two years of months of three devices, sold to two, redeemed and retired in part."""
 
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

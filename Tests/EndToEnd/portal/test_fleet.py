@@ -21,6 +21,8 @@ def listed(person, path):
 
 
 class FleetTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def record(self, person, table, kind):
         job = person.upload(table, kind=kind)[1]
         person.ask("POST", job, {})

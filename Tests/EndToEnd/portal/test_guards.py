@@ -31,6 +31,8 @@ def hidden(page):
 
 
 class GuardCase(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def company(self, login):
         """A new developer's account, its key file's options, and its administrator."""
         account, owner = self.register("developer")

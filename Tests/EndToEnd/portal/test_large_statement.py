@@ -11,6 +11,8 @@ pytestmark = pytest.mark.large
 
 
 class LargeStatementTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_statement_is_exact_beyond_ten_thousand_readings_and_sixteen_ranges(self):
         devices, first = 70, datetime.date(2023, 1, 24)
         self.drec("device", "import", self.write("devices.csv", (

@@ -48,6 +48,8 @@ LISTS = ["accounts", "devices", "projects", "lots", "redemptions", "retirements"
 
 
 class ListTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

@@ -11,6 +11,8 @@ from harness.portal_client import PortalNetwork
 
 
 class PortalMarketTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_schools_month(self):
         owner, school = self.register("developer")
         buyer, acme = self.register("buyer")

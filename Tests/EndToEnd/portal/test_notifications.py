@@ -21,6 +21,7 @@ from harness.webhook_receiver import Receiver
 
 @unittest.skipUnless(shutil.which("msmtp"), "msmtp is not installed")
 class NotifyingNetwork(PortalNetwork):
+    trial_because = "readings with fixed dates"
     portal_settings = {"webhooks": "any"}
 
     @classmethod
@@ -257,6 +258,7 @@ class EventTests(NotifyingNetwork):
 
 
 class PublicWebhookTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
     portal_settings = {"webhooks": "public"}
 
     def test_a_private_address_is_refused(self):

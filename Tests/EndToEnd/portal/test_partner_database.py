@@ -63,6 +63,8 @@ class Database:
 
 @unittest.skipUnless(PROGRAMS, "PostgreSQL is not installed")
 class PartnerDatabaseTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

@@ -12,6 +12,8 @@ TODAY = (datetime.datetime.now(datetime.UTC).date() - datetime.date(2024, 6, 1))
 
 
 class PlatformAPI(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

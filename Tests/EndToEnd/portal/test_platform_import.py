@@ -42,6 +42,8 @@ def export(number):
 
 
 class PlatformImport(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

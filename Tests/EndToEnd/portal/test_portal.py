@@ -19,6 +19,8 @@ from harness.settings import CHROMIUM, WAITING
 
 
 class PortalGuardTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def test_a_session_needs_both_halves_of_its_people_and_ends(self):
         link = self.invite("Ann", self.developer)
         ann = Client(self.port)

@@ -17,6 +17,8 @@ WISH = {"kind": "developer", "legalName": "Hill School", "country": "Kenya", "pa
 
 
 class PortalAccountTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def member(self, login, who):
         client = Client(self.port)
         self.assertEqual(client.join(self.invite(login, who), login)[:2], (303, "/my"))

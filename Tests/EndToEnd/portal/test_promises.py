@@ -15,6 +15,8 @@ PERIOD = {"from": f"{YEAR}-01-01", "to": f"{YEAR}-12-31"}
 
 
 class PromiseTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def devices(self, country):
         """A new owner, and the numbers of its three devices."""
         account, owner = self.register("developer")

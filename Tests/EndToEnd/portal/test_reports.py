@@ -44,7 +44,8 @@ def consumption(column="kWh", night=0.5):
 
 @pytest.fixture
 def site():
-    network = Network(processes.folder("drec reports "), authorities=2, observers=0)
+    network = Network(processes.folder("drec reports "), authorities=2, observers=0,
+                      trial_because="readings with fixed dates")
     node, folder = network.nodes[0], pathlib.Path(network.directory)
     factors = "country,average_g_per_kwh,solar_margin_g_per_kwh\nKEN,100,400\n"
     for name, text in ("devices", DEVICES), ("readings", READINGS), ("factors", factors):

@@ -10,6 +10,8 @@ from harness.portal_client import PortalNetwork
 
 
 class PortalReviewTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def active(self, owner):
         return sum(series["activeKilowattHours"]
                    for project in self.json("project", "list", "--owner", owner)["items"]

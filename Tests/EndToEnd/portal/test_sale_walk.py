@@ -41,7 +41,7 @@ def photo():
 
 @pytest.fixture
 def network():
-    network = Network(processes.folder("drec sale "), observers=0)
+    network = Network(processes.folder("drec sale "), observers=0, trial_because="readings with fixed dates")
     for node in network.nodes[:2]:
         node.portal = processes.free_port()
         node.write(portal={"port": node.portal, "sponsor": "A1"})

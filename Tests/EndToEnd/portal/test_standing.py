@@ -52,6 +52,8 @@ class AfterFirstRequest:
 
 
 class StandingTests(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

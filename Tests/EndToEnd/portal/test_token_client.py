@@ -13,6 +13,8 @@ from harness.portal_client import PortalNetwork
 
 
 class TokenClient(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

@@ -34,6 +34,8 @@ def day(device, number, energy):
 
 
 class UploadCase(PortalNetwork):
+    trial_because = "readings with fixed dates"
+
     def active(self, account):
         projects = self.json("project", "list", "--owner", account)["items"]
         return sum(series["activeKilowattHours"] for project in projects for series in project["series"])

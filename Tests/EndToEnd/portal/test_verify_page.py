@@ -106,6 +106,7 @@ DEFECTS = [
 
 @unittest.skipUnless(CHROMIUM, "there is no Chromium")
 class VerificationPageTests(RunningNetwork):
+    trial_because = "readings with fixed dates"
     founding = proof_network.ProofNetwork.founding
     submit, trade, live, checkpoint, proof, raw, statement = (
         getattr(proof_network.ProofNetwork, name)
