@@ -4,6 +4,13 @@
 /// So a value counts from 0 only if the counter's own pace can have produced it in its time.
 struct DayCounter {
     private static let night: Int = 8 * 3_600
+    /// The most seconds for which a plant generates in a day, and the earliest time that it starts.
+    private static let longestDaylight: Int = 14 * 3_600
+    private static let dawn: Int = 5 * 3_600
+    /// A day's first value may always have the energy of this many seconds at the fastest pace.
+    private static let shortestMorning: Int = 3 * 3_600
+    /// After a longer pause, a higher value may be all of a new day.
+    private static let longestPause: Int = 20 * 3_600
 
     /// The value up to which the energy is counted.
     private var level: UInt128
@@ -36,16 +43,17 @@ struct DayCounter {
     /// The time of the first value, if the day went on for too long to have produced it.
     var carriedOver: Int? {
         guard let opening, lastRise - opening.time > Self.night else { return nil }
-        let earlier: Int = max(3 * 3_600, 14 * 3_600 - (lastRise - opening.time))
+        let earlier: Int = max(
+            Self.shortestMorning, Self.longestDaylight - (lastRise - opening.time))
         return opening.value > fastest * UInt128(earlier) ? opening.time : nil
     }
 
     /// Whether the first value after a night without rows is at yesterday's level.
     func continues(to value: UInt128, at now: Int, clock: Int) -> Bool {
         let isTooHigh: Bool =
-            fastest > 0 && value > fastest * UInt128(max(3 * 3_600, clock - 18_000))
+            fastest > 0 && value > fastest * UInt128(max(Self.shortestMorning, clock - Self.dawn))
         return value == level
-            || level > 0 && value > level && (now - time < 20 * 3_600 || isTooHigh)
+            || level > 0 && value > level && (now - time < Self.longestPause || isTooHigh)
     }
 
     /// Whether a value takes back much of the latest rise, but no more.
