@@ -265,7 +265,9 @@ struct ReadFileTests {
         #expect(
             error("start,end,wh\n", ReadOptions(intervalSeconds: 0))?.code
                 == "intake.invalid-option")
-        #expect(error("start,end,wh\n", ReadOptions(kind: .unspecified))?.disposition == .refuse)
+        #expect(
+            error("start,end,wh\n", ReadOptions(kind: .unspecified))?.code
+                == "intake.invalid-option")
         #expect(throws: IntakeError.self) { try ReadOptions.timeZone(named: "Mars/Olympus") }
     }
 

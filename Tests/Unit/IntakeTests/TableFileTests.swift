@@ -50,7 +50,6 @@ struct TableFileTests {
         let path = TestFiles.repository.appending(path: name).path
         let error = #expect(throws: IntakeError.self) { try TableFile(path: path) }
         #expect(error?.code == "intake.unreadable")
-        #expect(error?.disposition == .retry)
         #expect(error?.description == "\(path) cannot be read: \(reason).")
     }
 
@@ -66,7 +65,6 @@ struct TableFileTests {
         try withFile(bytes) { path in
             let error = #expect(throws: IntakeError.self) { try TableFile(path: path) }
             #expect(error?.code == "intake.unsuitable")
-            #expect(error?.disposition == .refuse)
             #expect(error?.description.contains(advice) == true)
         }
     }

@@ -96,26 +96,24 @@ extension TableHead.Column {
 
     /// - Parameter isInWatts: whether a column without a unit is taken for mean power.
     func evidence(isConsumption: Bool, isInWatts: Bool = false) -> ColumnEvidence {
-        var evidence: ColumnEvidence = .init(name: name, hasUnit: energyUnit != nil)
-        guard isConsumption else { return evidence }
+        guard isConsumption else { return ColumnEvidence(name: name, hasUnit: energyUnit != nil) }
         // A meter's "A+" is active energy, not amperes.
         let isActive: Bool =
             name.folded.hasSuffix("a+") && !Vocabulary.noEnergy.matches(name)
             && !Vocabulary.power.matches(name)
-        if convertedUnit != nil || isInWatts || isActive { evidence.hasUnit = true }
-        evidence.isConsumption = true
-        evidence.isPower = convertedUnit?.isPower == true || isInWatts
-        evidence.hasSerialNumbers =
-            repeats > 0 && texts.allSatisfy { $0.count >= 7 && $0.allSatisfy(\.isNumber) }
-        return evidence
+        let areLong: Bool = texts.allSatisfy { $0.count >= 7 && $0.allSatisfy(\.isNumber) }
+        return ColumnEvidence(
+            name: name, hasUnit: energyUnit != nil || convertedUnit != nil || isInWatts || isActive,
+            isConsumption: true, isPower: convertedUnit?.isPower == true || isInWatts,
+            hasSerialNumbers: repeats > 0 && areLong)
     }
 
     /// Whether its cells can name devices or sites. "Plant" can, but not "Plant availability".
-    func mayHaveNames(rows: Int, isConsumption: Bool) -> Bool {
+    func mayHaveNames(isConsumption: Bool) -> Bool {
         guard !texts.isEmpty, !name.has(["status", "state", "alarm", "fault", "error", "mode"]),
             !texts.allSatisfy({ $0.hasSuffix("%") || $0.contains("°") })
         else { return false }
-        guard isMostly(numbers, of: rows) else { return true }
+        guard isNumeric else { return true }
         guard energyUnit == nil else { return false }
         // "Main meter" has consumption, and "Geração da usina" generation.
         let isNoun: Bool =

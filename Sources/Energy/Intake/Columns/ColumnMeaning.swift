@@ -58,7 +58,7 @@ extension ColumnMeaning {
 package struct ColumnUse: Hashable, Sendable {
     /// Its name, or its number from 1 if it has no name of its own.
     package let name: String
-    package let meaning: ColumnMeaning
+    package internal(set) var meaning: ColumnMeaning
 
     package var phrase: Phrase {
         Phrase("“{column}”: {meaning}", ["column": name.cell, "meaning": meaning.label])

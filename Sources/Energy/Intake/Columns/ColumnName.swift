@@ -104,8 +104,7 @@ struct ColumnName {
 
     /// Words at every change of case, blank or mark; `kWh` stays one.
     private static func words(of text: String) -> [String] {
-        var words: [String] = []
-        var word = ""
+        var words: [String] = [""]
         var wasLower = false
         var text = text
         if !text.utf8.allSatisfy({ $0 < 0x80 }) {
@@ -118,14 +117,11 @@ struct ColumnName {
                 "%", with: " percent ")
         {
             let isWord = character.isLetter || character.isNumber || character == "°"
-            if !isWord || (character.isUppercase && wasLower) {
-                if !word.isEmpty { words.append(word.lowercased()) }
-                word = ""
-            }
-            if isWord { word.append(character) }
+            if !isWord || (character.isUppercase && wasLower) { words.append("") }
+            if isWord { words[words.count - 1].append(character) }
             wasLower = character.isLowercase
         }
-        if !word.isEmpty { words.append(word.lowercased()) }
+        words = words.filter { !$0.isEmpty }.map { $0.lowercased() }
         // A unit may be written apart: k Wh, kW h.
         // But "Block G (Wh)" has no gigawatt-hours.
         let isBracketed = words.contains("wh") && text.contains(/(?i)[(\[]wh/)

@@ -29,7 +29,7 @@ package struct ColumnOutline: Codable, Equatable, Sendable {
     package init(_ table: TableFile) throws(IntakeError) {
         let head = try table.head()
         let own = head.prefix(20).compactMap { try? ReadColumns(own: $0) }.first
-        let sample = TableHead(Array(head.prefix(TableHead.limit)))
+        let sample = TableHead(head)
         let names = own?.names ?? sample?.columns.map(\.name.text) ?? head[0].fields
         let header = own?.headerLine ?? sample.map { $0.firstLine - 1 } ?? head[0].line
         let rows = head.filter { $0.line > header }
@@ -73,7 +73,7 @@ package struct ColumnOutline: Codable, Equatable, Sendable {
     }
 
     private static func likelyRole(of column: Column) -> ColumnRole {
-        guard TableHead.isNumber(EnergyCell(column.example).number) else { return .ignored }
+        guard TableHead.isAmount(column.example) else { return .ignored }
         let name = ColumnName([column.name])
         return switch name.meaning(hasEnergyUnit: name.unit != nil) {
         case .consumption: .consumption

@@ -25,59 +25,42 @@ struct ColumnRelations {
 
     init(_ places: [Int], _ head: TableHead, device: Int?) throws(IntakeError) {
         guard (2...Self.columnLimit).contains(places.count), let table = head.table else { return }
-        for derived in places {
-            for source in places where source != derived {
-                copies.insert(Pair(derived: derived, source: source))
-            }
-        }
+        let pairs: [Pair] = places.flatMap { one in places.map { Pair(derived: one, source: $0) } }
+            .filter { $0.derived != $0.source }
+        copies = Set(pairs)
         runningSums = copies
         empty = Set(places)
-        let mark: DecimalMark = Self.mark(of: places, head)
+        let hasCommas: Bool = places.flatMap { head.columns[$0].texts }
+            .contains { NumberForm(Array($0.utf8))?.mark == .comma }
+        func cell(_ place: Int, _ record: TableRecord) -> Cell? {
+            Self.cell(record.text(place), head.columns[place], hasCommas ? .comma : .point)
+        }
         var previous: [String: [Int: Cell]] = [:]
         try table.forEachRecord(below: head.firstLine - 1) { record in
             guard !RowReader.totals.contains(record.text(0).lowercased()) else { return true }
             var cells: [Int: Cell] = [:]
-            for place in places {
-                cells[place] = Self.cell(record.text(place), head.columns[place], mark)
-            }
+            for place in places { cells[place] = cell(place, record) }
             compare(cells, with: previous.updateValue(cells, forKey: record.text(device)))
             return !copies.isEmpty || !runningSums.isEmpty || !empty.isEmpty
         }
         runningSums = runningSums.filter { agreements[$0, default: 0] > 1 }.subtracting(copies)
-        for derived in places where head.columns[derived].repeats * 2 >= head.rowCount {
-            let days: [String: [TableRecord]] = Dictionary(grouping: head.rows) { $0.text(derived) }
-            for source in places where source != derived {
-                let sums: Int = days.count { text, rows in
-                    guard let stated = Self.cell(text, head.columns[derived], mark) else {
-                        return false
-                    }
-                    let sum: Int128 = rows.compactMap {
-                        Self.cell($0.text(source), head.columns[source], mark)?.energy
-                    }.reduce(0, +)
-                    return rows.count > 2 && sum > 0 && abs(sum - stated.energy) <= sum / 100
-                }
-                if sums * 2 >= days.count {
-                    runningSums.insert(Pair(derived: derived, source: source))
-                }
+        for pair in pairs where head.columns[pair.derived].repeats * 2 >= head.rowCount {
+            let days: [String: [TableRecord]] = .init(grouping: head.rows) { $0.text(pair.derived) }
+            let sums: Int = days.values.count { rows in
+                guard let stated = cell(pair.derived, rows[0]) else { return false }
+                let sum: Int128 = rows.compactMap { cell(pair.source, $0)?.energy }.reduce(0, +)
+                return rows.count > 2 && sum > 0 && abs(sum - stated.energy) <= sum / 100
             }
+            if sums * 2 >= days.count { runningSums.insert(pair) }
         }
     }
 
     /// The running sums, and those of the given columns that copy an earlier one of them.
     func repeated(preferring wholes: [Int]) -> Set<Int> {
-        var repeated: Set<Int> = Set(runningSums.map(\.derived))
-        for (index, derived) in wholes.enumerated()
-        where wholes[..<index].contains(where: {
-            copies.contains(Pair(derived: derived, source: $0))
-        }) {
-            repeated.insert(derived)
+        let later: [Pair] = copies.filter { pair in
+            wholes.drop { $0 != pair.source }.contains(pair.derived)
         }
-        return repeated
-    }
-
-    private static func mark(of places: [Int], _ head: TableHead) -> DecimalMark {
-        let texts: [String] = places.flatMap { head.columns[$0].texts }
-        return texts.contains { NumberForm(Array($0.utf8))?.mark == .comma } ? .comma : .point
+        return Set(runningSums.union(later).map(\.derived))
     }
 
     private static func cell(

@@ -57,6 +57,13 @@ struct DaySlots {
         return ColumnName(words).meaning(hasEnergyUnit: name.statesUnit)
     }
 
+    /// The set under the name of its first column.
+    func use(_ names: [String]) -> ColumnUse {
+        ColumnUse(name: names[energies[0].column], meaning: meaning)
+    }
+
+    func includes(any places: [Int]) -> Bool { energies.contains { places.contains($0.column) } }
+
     private static func parse(_ text: String, at place: Int) -> (Pattern, Heading)? {
         guard text.utf8.count <= 120, let first = text.firstIndex(where: \.isNumber),
             let last = text.lastIndex(where: \.isNumber)

@@ -12,8 +12,8 @@ struct HourNumbers: Sendable {
     ])
 
     /// Whether the numbers start at 1, and so name the end of their period.
-    let isEnd: Bool
-    private let step: Int
+    private(set) var isEnd: Bool = false
+    private var step: Int = 3_600
     /// The highest number, by the text of the date.
     private var highest: [String: Int] = [:]
 
@@ -30,7 +30,7 @@ struct HourNumbers: Sendable {
             name.has(hours.union(halfHours).union(["period", "periodo", "interval", "time"]))
         else { return false }
         let numbers: [Int] = head.rows.compactMap { number($0.text(place)) }
-        guard head.columns[place].isMostly(numbers.count, of: head.rowCount),
+        guard head.columns[place].isMostly(numbers.count),
             numbers.allSatisfy({ (0...100).contains($0) })
         else { return false }
         // A few numbered periods are those of a tariff.
@@ -39,7 +39,6 @@ struct HourNumbers: Sendable {
 
     init(_ place: Int, dates: Int, in file: ReadFile) throws(IntakeError) {
         var lowest: Int = .max
-        var highest: [String: Int] = [:]
         try file.forEachRecord { record in
             guard let number = Self.number(record.text(place)), (0...100).contains(number),
                 highest.count < 100_000
@@ -49,12 +48,9 @@ struct HourNumbers: Sendable {
             highest[date] = max(highest[date, default: 0], number)
             return true
         }
-        self.highest = highest
         let name: ColumnName = ColumnName([file.columns.names[place]])
         let most: Int = highest.values.max() ?? 0
-        if name.has(Self.hours), !name.has(Self.halfHours) {
-            step = 3_600
-        } else {
+        if !name.has(Self.hours) || name.has(Self.halfHours) {
             step = most > 50 ? 900 : most > 25 || name.has(Self.halfHours) ? 1_800 : 3_600
         }
         isEnd = lowest > 0 && (lowest == 1 || most >= 24 || step < 3_600 || name.marksEnd)

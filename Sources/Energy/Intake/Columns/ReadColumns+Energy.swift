@@ -6,11 +6,14 @@ extension ReadColumns {
     static let plus = " + "
 
     private struct Candidate {
-        let place: Int
         let column: TableHead.Column
         var use: ColumnUse
         /// The device that the column is named after.
         let device: ExternalID?
+
+        var place: Int { column.place }
+        var energy: Energy { Energy(column: place, unit: column.energyUnit, device: device) }
+        var isPossible: Bool { use.meaning.mayBeGeneration }
     }
 
     mutating func findEnergies(
@@ -23,9 +26,7 @@ extension ReadColumns {
             + options.columns(as: .generation)
         let days = daySlots(in: head, options)
         // Naming one hour confirms them all, since a single hour is not the day's energy.
-        if let slots = days.first(where: { $0.energies.contains { chosen.contains($0.column) } }),
-            slots.meaning != .reactive
-        {
+        if let slots = days.first(where: { $0.includes(any: chosen) }), slots.meaning != .reactive {
             return take(slots)
         }
         guard chosen.isEmpty else { return try take(chosen, head) }
@@ -34,20 +35,15 @@ extension ReadColumns {
         if !days.isEmpty {
             let possible = days.filter { [.generation, .energy].contains($0.meaning) }
             guard possible.count == 1 else {
-                let uses = days.map {
-                    ColumnUse(name: names[$0.energies[0].column], meaning: $0.meaning)
-                }
-                throw .question(.column(uses, suggestion: []))
+                throw .question(.column(days.map { $0.use(names) }, suggestion: []))
             }
             take(possible[0])
             guard let label, label != .generation else { return }
             throw .question(.column([ColumnUse(name: "the rows", meaning: label)], suggestion: []))
         }
         // Where a column says that it is energy, those without a unit are something else.
-        if candidates.contains(where: {
-            $0.column.energyUnit != nil && $0.use.meaning.mayBeGeneration
-        }) {
-            candidates.removeAll { $0.column.energyUnit == nil && $0.use.meaning.mayBeGeneration }
+        if candidates.contains(where: { $0.column.energyUnit != nil && $0.isPossible }) {
+            candidates.removeAll { $0.column.energyUnit == nil && $0.isPossible }
         }
         apply(label, to: &candidates)
         let repeated = try compare(&candidates, head)
@@ -74,16 +70,17 @@ extension ReadColumns {
     private func compare(
         _ candidates: inout [Candidate], _ head: TableHead
     ) throws(IntakeError) -> Set<Int> {
-        let possible = candidates.filter { $0.use.meaning.mayBeGeneration && $0.device == nil }
+        let possible = candidates.filter { $0.isPossible && $0.device == nil }
         let unnamed = possible.filter { $0.use.meaning != .generation }.map(\.place)
         let flows = unnamed.isEmpty ? [] : candidates.filter(\.use.meaning.isOtherFlow)
         var relations = try ColumnRelations((possible + flows).map(\.place), head, device: device)
         for flow in flows {
-            for (index, counter) in candidates.enumerated()
-            where relations.runningSums.remove(.init(derived: counter.place, source: flow.place))
-                != nil && unnamed.contains(counter.place)
-            {
-                candidates[index].use = ColumnUse(name: counter.use.name, meaning: flow.use.meaning)
+            for (index, counter) in candidates.enumerated() {
+                let pair: ColumnRelations.Pair = .init(derived: counter.place, source: flow.place)
+                guard relations.runningSums.remove(pair) != nil else { continue }
+                if unnamed.contains(counter.place) {
+                    candidates[index].use.meaning = flow.use.meaning
+                }
             }
         }
         // "PV1" and "PV2", or "East" and "West", are parts even if they are equal.
@@ -108,9 +105,7 @@ extension ReadColumns {
             let hasUnit = column.energyUnit != nil
             var meaning = column.name.meaning(hasEnergyUnit: hasUnit)
             // What is no number in a column of generation is a fault of its row.
-            guard
-                column.isMostly(column.numbers, of: head.rowCount)
-                    || hasUnit && meaning == .generation && column.blanks < head.rowCount
+            guard column.isNumeric || hasUnit && meaning == .generation && column.filled > 0
             else { return nil }
             if isAllPower, !hasUnit, meaning.mayBeGeneration { meaning = .power }
             let id = ExternalID(written: names[place])
@@ -121,7 +116,7 @@ extension ReadColumns {
             }
             let isNamed = !names[place].nameKey.isEmpty && counts[names[place].nameKey] == 1
             let use = ColumnUse(name: isNamed ? names[place] : "\(place + 1)", meaning: meaning)
-            return Candidate(place: place, column: column, use: use, device: device)
+            return Candidate(column: column, use: use, device: device)
         }
     }
 
@@ -165,24 +160,22 @@ extension ReadColumns {
         let open: [ColumnMeaning] =
             label == .generation ? [.energy, .unknown, .consumption] : [.energy, .unknown]
         let energies = candidates.indices.filter {
-            candidates[$0].use.meaning.mayBeGeneration || candidates[$0].use.meaning.isOtherFlow
+            candidates[$0].isPossible || candidates[$0].use.meaning.isOtherFlow
         }
         guard label != .generation || energies.count == 1 else { return }
         for index in energies where open.contains(candidates[index].use.meaning) {
-            candidates[index].use = ColumnUse(name: candidates[index].use.name, meaning: label)
+            candidates[index].use.meaning = label
         }
     }
 
     private mutating func choose(
         among candidates: [Candidate], _ options: ReadOptions
     ) throws(IntakeError) {
-        var possible = candidates.filter(\.use.meaning.mayBeGeneration)
+        var possible = candidates.filter(\.isPossible)
         if !possible.isEmpty, possible.allSatisfy({ $0.device != nil }),
             possible.count > 1 || options.deviceExternalID == nil
         {
-            energies = possible.map {
-                Energy(column: $0.place, unit: $0.column.energyUnit, device: $0.device)
-            }
+            energies = possible.map(\.energy)
             return
         }
         let generated = possible.filter { $0.use.meaning == .generation }
@@ -221,12 +214,9 @@ extension ReadColumns {
             return !isMixed && !(name.hasUnknownWords && isConstant)
         case .energy:
             // Beside other flows or a bill, "Energy" is most often what was bought.
-            return !all.contains {
-                $0.use.meaning.isOtherFlow || $0.use.meaning == .partOfGeneration
-            }
-                && !names.contains { other in
-                    other != name.text && Vocabulary.bill.matches(ColumnName([other]))
-                }
+            let others: [ColumnName] = names.filter { $0 != name.text }.map { ColumnName([$0]) }
+            return !others.contains(where: Vocabulary.bill.matches)
+                && !all.map(\.use.meaning).contains { $0.isOtherFlow || $0 == .partOfGeneration }
         default: return false
         }
     }
@@ -261,18 +251,13 @@ extension ReadColumns {
     /// - Throws: ``IntakeError/question(_:)``.
     func column(named name: String) throws(IntakeError) -> Int {
         let key = name.nameKey
-        let same = names.indices.filter { names[$0].nameKey == key }
-        if let place = same.first { return place }
+        if let place = names.firstIndex(where: { $0.nameKey == key }) { return place }
         if let number = Int(name.trimmed), names.indices.contains(number &- 1) { return number - 1 }
         let near = names.indices.filter { names[$0].nameKey.contains(key) }
-        guard let only = near.first, near.count == 1, !key.isEmpty else {
-            guard names.contains(where: { !$0.isEmpty }) else {
-                throw .question(.noSuchColumn(name, count: names.count))
-            }
-            throw .missingColumns(
-                [name], layout: names.filter { !$0.isEmpty }.joined(separator: ","))
-        }
-        return only
+        if near.count == 1, !key.isEmpty { return near[0] }
+        let named: [String] = names.filter { !$0.isEmpty }
+        guard !named.isEmpty else { throw .question(.noSuchColumn(name, count: names.count)) }
+        throw .missingColumns([name], layout: named.joined(separator: ","))
     }
 }
 

@@ -11,11 +11,9 @@ extension ReadColumns {
         try assignTimes(options)
         try findClient(options)
         let taken = try findDetails(head, options)
-        let names = head.columns.indices.filter { place in
-            let column = head.columns[place]
-            return !taken.contains(place) && column.energyUnit == nil
-                && column.mayHaveNames(rows: head.rowCount, isConsumption: false)
-                && !conditions.contains { $0.column == place }
+        let names: [TableHead.Column] = head.columns.filter {
+            !taken.contains($0.place) && $0.energyUnit == nil && !isFiltered($0.place)
+                && $0.mayHaveNames(isConsumption: false)
         }
         device = try options.column(as: .device) ?? findDevice(head, among: names)
         findTexts(head, besides: taken.union([device]))
@@ -23,13 +21,13 @@ extension ReadColumns {
         try settleUnits(head)
     }
 
-    private func findDevice(_ head: TableHead, among free: [Int]) -> Int? {
-        let named: [Int] = free.filter { head.columns[$0].name.has(ColumnName.device) }
-        let texts: [Int] = free.filter { head.columns[$0].numbers == 0 }
+    private func findDevice(_ head: TableHead, among free: [TableHead.Column]) -> Int? {
+        func named(_ words: Set<String>, isText: Bool = false) -> [Int] {
+            free.filter { $0.name.has(words) && (!isText || $0.numbers == 0) }.map(\.place)
+        }
         let all: [Int] =
-            named + texts.filter { head.columns[$0].name.has(ColumnName.name) }
-            + free.filter { head.columns[$0].name.has(ColumnName.supplyPoint) }
-            + texts.filter { head.columns[$0].name.has(ColumnName.customer) }
+            named(ColumnName.device) + named(ColumnName.name, isText: true)
+            + named(ColumnName.supplyPoint) + named(ColumnName.customer, isText: true)
         return all.first { !numbersRows($0, head, beside: all) }
     }
 
@@ -58,10 +56,7 @@ extension ReadColumns {
                 && !column.texts.isEmpty && column.texts.allSatisfy { EnergyUnit($0) != nil }
         }
         zone = head.columns.firstIndex { column in
-            column.name.has(ColumnName.zone)
-                && column.texts.contains { text in
-                    (try? Zone.named(text)) != nil
-                }
+            column.name.has(ColumnName.zone) && column.texts.contains { Zone($0) != nil }
         }
         if let place = unit, options.roles[place] != nil { unit = nil }
         if let place = zone, options.roles[place] != nil { zone = nil }
@@ -78,6 +73,6 @@ extension ReadColumns {
                 texts[place, default: [:]][part.nameKey] = part
             }
         }
-        conditions = texts.sorted { $0.key < $1.key }.map { Condition(column: $0, texts: $1) }
+        conditions = texts.sorted { $0.key < $1.key }.map { (column: $0, texts: $1) }
     }
 }

@@ -12,7 +12,7 @@ extension ReadColumns {
                 return
             }
         }
-        guard let sample = TableHead(Array(head.prefix(TableHead.limit)), of: table) else {
+        guard let sample = TableHead(head, of: table) else {
             if let number = TableHead.dayNumber(in: head) { throw .dayNumbers(number) }
             throw .unknownLayout(found: head.first?.fields.map(\.trimmed) ?? [])
         }

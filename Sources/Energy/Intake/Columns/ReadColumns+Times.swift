@@ -22,23 +22,20 @@ extension ReadColumns {
         }
         // In a row that stands for a day, a time of day is that of the peak or of the sunrise.
         let clocks: [Int] = free.filter { place in
-            columns[place].isMostly(columns[place].clocks, of: head.rowCount)
-                && !columns[first].hasTimeOfDay
+            columns[place].isMostly(columns[place].clocks) && !columns[first].hasTimeOfDay
                 && (columns[first].repeats > 0 || !columns[place].name.has(ColumnName.event))
         }
         let begins: Int? = times.first { columns[$0].name.has(ColumnName.start) }
         let ends: Int? = times.first { columns[$0].name.has(ColumnName.end) && $0 != begins }
         let others: [Int] = times.filter { !columns[$0].name.has(ColumnName.end) }
-        if columns[first].isPeriod(rows: head.rowCount) {
+        if columns[first].isPeriod {
             start = Time(column: first, half: .start)
             end = Time(column: first, half: .end)
         } else if let ends, let begins = begins ?? others.first {
             let ordered: [Int] = begins < ends ? clocks : clocks.reversed()
             start = Time(column: begins, clock: clocks.count == 2 ? ordered[0] : nil)
             end = Time(column: ends, clock: clocks.count == 2 ? ordered[1] : nil)
-        } else if let both = columns.indices.first(where: {
-            columns[$0].times == 0 && columns[$0].isPeriod(rows: head.rowCount)
-        }) {
+        } else if let both = columns.firstIndex(where: { $0.times == 0 && $0.isPeriod }) {
             start = Time(column: first, clock: both, half: .start)
             end = Time(column: first, clock: both, half: .end)
         } else if clocks.count >= 2 {
@@ -48,18 +45,14 @@ extension ReadColumns {
         } else {
             findSingleTime(Time(column: first, clock: clocks.first), head, free: free)
         }
-        hasWindows = end != nil
         let headers: [String] = [start?.column, start?.clock].compactMap(name)
         let stated: [Zone] = headers.compactMap { Zone(in: $0, mayBeOffset: true) }
-        let titled: [Zone] = head.titles.map { ColumnName($0.fields) }.compactMap {
+        let titled: [Zone] = head.titles.map(\.name).compactMap {
             Zone(in: $0.text, mayBeOffset: $0.has(ColumnName.zone))
         }
         namedZone = Set(titled).count == 1 && stated.isEmpty ? titled.first : stated.first
-        utcTimes = Set(
-            times.filter {
-                columns[$0].name.has(["utc"])
-                    && !columns[$0].name.folded.contains(/utc ?[+−-] ?0?[1-9]/)
-            })
+        let utc: [Int] = times.filter { columns[$0].name.has(["utc"]) }
+        utcTimes = Set(utc.filter { !columns[$0].name.folded.contains(/utc ?[+−-] ?0?[1-9]/) })
     }
 
     /// Of tables side by side, which repeat their headers, the one with the user's column counts.
@@ -85,21 +78,17 @@ extension ReadColumns {
 
     /// The columns of times, without those that give way to a better one.
     private static func times(in head: TableHead, among free: [Int]) -> [Int] {
-        let all: [Int] = free.filter {
-            head.columns[$0].isMostly(head.columns[$0].times, of: head.rowCount)
-        }
+        let all: [TableHead.Column] = free.map { head.columns[$0] }.filter { $0.isMostly($0.times) }
         let timeWords: Set<String> = ColumnName.date.union(ColumnName.start).union(ColumnName.end)
             .union(["epoch", "unix", "ts", "datetime", "unixtime"])
         // A meter's number looks like a Unix time.
-        let likely: [Int] = all.filter { place in
-            let column: TableHead.Column = head.columns[place]
-            return !column.name.has(ColumnName.bookkeeping)
-                && (column.numbers < column.times || column.name.has(timeWords))
+        var likely: [TableHead.Column] = all.filter {
+            !$0.name.has(ColumnName.bookkeeping)
+                && ($0.numbers < $0.times || $0.name.has(timeWords))
         }
-        guard likely.isEmpty else { return likely }
-        let written: [Int] = all.filter { head.columns[$0].numbers < head.columns[$0].times }
-        guard written.isEmpty else { return written }
-        return all.filter { !head.columns[$0].name.has(ColumnName.supplyPoint) }
+        if likely.isEmpty { likely = all.filter { $0.numbers < $0.times } }
+        if likely.isEmpty { likely = all.filter { !$0.name.has(ColumnName.supplyPoint) } }
+        return likely.map(\.place)
     }
 
     private mutating func findSingleTime(_ time: Time, _ head: TableHead, free: [Int]) {

@@ -15,12 +15,9 @@ extension ReadColumns {
     ///
     /// Readings are never converted, so a column in another unit is refused by that unit's name.
     mutating func settleUnits(_ head: TableHead) throws(IntakeError) {
-        if !hasUnit, let title = head.unitTitle, let unit = title.unit {
-            for index in energies.indices
-            where !energies[index].hasUnit
-                && head.columns[energies[index].column].name.otherUnit == nil
-                && head.unitColumn == nil
-            {
+        if !hasUnit, head.unitColumn == nil, let title = head.unitTitle, let unit = title.unit {
+            for (index, energy) in energies.enumerated()
+            where !energy.hasUnit && head.columns[energy.column].name.otherUnit == nil {
                 energies[index].unit = unit
                 energies[index].label = title.text
             }
@@ -33,7 +30,7 @@ extension ReadColumns {
                 // Rows of several quantities are judged one by one.
                 if texts.count > 1 { unit = place } else { stated = texts.first }
             }
-            if let stated { throw .question(.otherUnit(stated, column: names[energy.column])) }
+            if let stated { throw .otherUnit(stated, column: names[energy.column]) }
         }
     }
 
@@ -44,7 +41,7 @@ extension ReadColumns {
         {
             let label: ColumnName = .init([text])
             if let scaled = label.scaledUnit {
-                throw .question(.otherUnit(scaled, column: names[energy.column]))
+                throw .otherUnit(scaled, column: names[energy.column])
             }
             guard label.hasUnclearUnit(isLabel: isLabel) else { return energy }
             guard options.unit != nil || options.convertedUnit != nil else {
@@ -73,11 +70,11 @@ extension ReadColumns {
     /// - Throws: a question if the user specified a unit, and the file states another throughout;
     ///   or if the unit has a scale.
     mutating func checkUnit(_ options: ReadOptions, _ head: [TableRecord]) throws(IntakeError) {
-        for title in head.prefix(while: { $0.line < headerLine }).map({ ColumnName($0.fields) })
+        for title in head.prefix(while: { $0.line < headerLine }).map(\.name)
         where zip(title.terms, title.terms.dropFirst()).contains(where: {
             ["in", "en", "em"].contains($0) && ColumnName.scales.contains($1)
         }) {
-            throw .question(.otherUnit(title.text, column: name(energies.first?.column) ?? ""))
+            throw .otherUnit(title.text, column: name(energies.first?.column) ?? "")
         }
         if !isOwn, try replacesUnclearUnits(options) { return }
         guard let specified = options.unit?.symbol ?? options.convertedUnit?.rawValue else {
@@ -92,7 +89,10 @@ extension ReadColumns {
         }
         guard !stated.contains(nil), !stated.contains(specified), case let first?? = stated.first
         else { return }
-        throw .question(.unitDiffers(stated: first, specified: specified))
+        throw .ask(
+            Phrase(
+                "The file's unit is {stated}, not {specified}. If the file is wrong, correct it.",
+                ["stated": first, "specified": specified]), remedy: .set(.unit, to: ""))
     }
 }
 

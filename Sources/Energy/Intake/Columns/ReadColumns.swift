@@ -53,8 +53,9 @@ struct ReadColumns: Sendable {
     var utcTimes: Set<Int> = []
     /// The zone that the header or a title names.
     var namedZone: Zone?
-    /// Rows count only where these columns have these texts.
-    var conditions: [Condition] = []
+    /// Rows count only where these columns have these texts: as the user wrote them, by their
+    /// ``Swift/String/nameKey``.
+    var conditions: [(column: Int, texts: [String: String])] = []
     /// Whether the header is one of our own: then a name in a row is a device, and a row whose
     /// value cannot be read is told.
     var isOwn = false
@@ -84,6 +85,8 @@ struct ReadColumns: Sendable {
     /// Consumption only: the number of negative values, if they are exports that count as 0.
     var nettedValues = 0
 
+    /// Whether the start of a row is UTC whatever the zone.
+    var startsInUTC: Bool { utcTimes.contains { $0 == start?.column } }
     var hasUnit: Bool { unit != nil || energies.allSatisfy(\.hasUnit) }
 
     /// Whether the columns of energy are parts of one value.
@@ -91,17 +94,12 @@ struct ReadColumns: Sendable {
         energies.count > 1 && energies.allSatisfy { $0.device == nil && $0.slot == nil }
     }
 
-    struct Condition: Equatable, Sendable {
-        let column: Int
-        /// As the user wrote them, by their ``Swift/String/nameKey``.
-        let texts: [String: String]
-    }
+    func isFiltered(_ column: Int) -> Bool { conditions.contains { $0.column == column } }
 
     func name(_ column: Int?) -> String? {
-        guard let column, names.indices.contains(column), !names[column].isEmpty else {
-            return column.map { "column \($0 + 1)" }
-        }
-        return names[column]
+        guard let column else { return nil }
+        let isNamed: Bool = names.indices.contains(column) && !names[column].isEmpty
+        return isNamed ? names[column] : "column \(column + 1)"
     }
 }
 
@@ -119,9 +117,11 @@ extension ReadColumns {
     init?(own record: TableRecord) throws(IntakeError) {
         let header = Header(record)
         if header.contains("deviceExternalId") || ReadColumns.isPlatform(header) {
-            try header.require(
-                ["type", "unit", "value", "startDate", "endDate"], layout: ReadColumns.ownHeaders[1]
-            )
+            let missing: [String] = ["type", "unit", "value", "startDate", "endDate"]
+                .filter { !header.contains($0) }
+            guard missing.isEmpty else {
+                throw .missingColumns(missing, layout: Self.ownHeaders[1])
+            }
             device = try header.place(of: "deviceExternalId")
             zone = try header.place(of: "timezone")
             kind = try header.place(of: "type")
@@ -161,21 +161,17 @@ extension ReadColumns {
 
     /// Whether rows are of several meters or directions that our own layout does not know.
     private static func saysMore(_ header: Header) -> Bool {
-        header.names.map { ColumnName([$0]) }.contains { name in
-            name.has(ColumnName.direction)
-                || (!header.contains("id") && name.has(ColumnName.device))
-        }
+        let words: Set<String> = ColumnName.direction.union(
+            header.contains("id") ? [] : ColumnName.device)
+        return header.names.contains { ColumnName([$0]).has(words) }
     }
 
     private mutating func window(_ header: Header, _ name: String) throws(IntakeError) -> Time {
         let (plain, utc) = (try header.place(of: name), try header.place(of: name + "_utc"))
-        switch (plain, utc) {
-        case (nil, nil): throw .missingColumns([name], layout: ReadColumns.ownHeaders[2])
-        case (_?, _?): throw .duplicateColumn(name)
-        case (let column?, nil): return Time(column: column)
-        case (nil, let column?):
-            utcTimes.insert(column)
-            return Time(column: column)
-        }
+        guard plain == nil || utc == nil else { throw .duplicateColumn(name) }
+        if let plain { return Time(column: plain) }
+        guard let utc else { throw .missingColumns([name], layout: ReadColumns.ownHeaders[2]) }
+        utcTimes.insert(utc)
+        return Time(column: utc)
     }
 }

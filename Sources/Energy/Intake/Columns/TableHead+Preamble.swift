@@ -21,9 +21,7 @@ extension TableHead {
 
     /// Whether a row above a complete header is a title or a fact, and no part of the names.
     static func isPreamble(_ record: TableRecord, above header: TableRecord) -> Bool {
-        if record.fields.count(where: { isWrittenTime($0.trimmed) }) == 2,
-            ColumnName(header.fields).statesUnit
-        {
+        if record.fields.count(where: { isWrittenTime($0.trimmed) }) == 2, header.name.statesUnit {
             return true
         }
         guard isHeader(header) else { return false }

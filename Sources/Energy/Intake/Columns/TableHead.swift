@@ -4,7 +4,10 @@ import Primitives
 struct TableHead {
     /// A column of the sampled rows.
     struct Column {
-        var name = ColumnName([])
+        let place: Int
+        let name: ColumnName
+        /// Cells that are not blank.
+        var filled: Int = 0
         var times = 0
         var clocks = 0
         var numbers = 0
@@ -24,14 +27,11 @@ struct TableHead {
         fileprivate var tightEnds: Set<String> = []
 
         /// Whether the cells have both ends of a period. An offset takes two values at most.
-        func isPeriod(rows: Int) -> Bool {
-            isMostly(periods, of: rows) && (tightEnds.isEmpty || tightEnds.count > 2)
-        }
+        var isPeriod: Bool { isMostly(periods) && (tightEnds.isEmpty || tightEnds.count > 2) }
+        var isNumeric: Bool { isMostly(numbers) }
 
         /// Whether most of what is in it is of a kind.
-        func isMostly(_ count: Int, of rows: Int) -> Bool {
-            count > 0 && count * 5 >= (rows - blanks) * 4
-        }
+        func isMostly(_ count: Int) -> Bool { count > 0 && count * 5 >= filled * 4 }
     }
 
     /// Records that are looked at.
@@ -60,8 +60,9 @@ struct TableHead {
     }
 
     /// Nil where no row has a time and a value.
-    init?(_ records: [TableRecord], of table: TableFile? = nil) {
+    init?(_ head: [TableRecord], of table: TableFile? = nil) {
         self.table = table
+        let records: [TableRecord] = Array(head.prefix(Self.limit))
         let first = records.indices.dropFirst(TableHead.endOfPreamble(in: records)).first { index in
             guard TableHead.isData(records[index]) else { return false }
             let next = records[(index + 1)...].prefix(2)
@@ -98,16 +99,11 @@ struct TableHead {
         let rows = records[first...max(first, last)]
         // Only the day on which summer time ends may fill the last columns.
         let width = (rows + headers.suffix(1)).map(\.fields.count).max() ?? 0
-        var columns = [Column](repeating: Column(), count: width)
-        for place in columns.indices {
-            columns[place].name = ColumnName(
-                headers.map { place < $0.fields.count ? $0.fields[place] : "" })
-            for row in rows {
-                columns[place].add(
-                    place < row.fields.count ? row.fields[place].trimmed : "", at: place)
-            }
+        columns = (0..<width).map { place in
+            var column: Column = .init(place: place, name: .init(headers.map { $0.text(place) }))
+            for row in rows { column.add(row.text(place)) }
+            return column
         }
-        self.columns = columns
         self.rows = Array(rows)
     }
 
@@ -116,9 +112,7 @@ struct TableHead {
         let fields = record.fields.map(\.trimmed)
         guard let time = timePlace(record) else { return false }
         return fields.indices.contains {
-            $0 != time
-                && (fields[$0].isNoValue
-                    ? !hasNumber : isNumber(EnergyCell(fields[$0]).number))
+            $0 != time && (fields[$0].isNoValue ? !hasNumber : isAmount(fields[$0]))
         }
     }
 
@@ -144,12 +138,9 @@ struct TableHead {
             record.fields.firstIndex { ColumnName([$0]).has(ColumnName.date) }
         }
         let place = dates.first ?? 0
-        let days = rows.map { place < $0.fields.count ? $0.fields[place].trimmed : "" }
-            .filter { cell in
-                let whole = cell.prefix { $0 != "." && $0 != "," }
-                return UInt64(decimal: whole).map { (36_526..<73_051).contains($0) } ?? false
-            }
-        return days.count == rows.count ? days.first : nil
+        let days = rows.map { $0.text(place) }
+        let wholes: [UInt64] = days.compactMap { UInt64(decimal: $0.prefix { !".,".contains($0) }) }
+        return wholes.count { (36_526..<73_051).contains($0) } == rows.count ? days.first : nil
     }
 
     static func isTime(_ text: String, at place: Int = 1) -> Bool {
@@ -158,9 +149,17 @@ struct TableHead {
         else { return false }
         // A counter of energy may look like 20250601: only in the first column it is a day.
         if text.utf8.count < 10, place > 0, UInt64(decimal: text) != nil { return false }
-        if let time = try? WrittenTime(text, order: .dayFirst) { return time.isLikely }
-        return (try? WrittenTime(text, order: .monthFirst))?.isLikely ?? false
+        // Outside this century, a number alone is more likely a counter of energy.
+        return time(text).map { (946_684_800...4_102_444_800).contains($0.wallSeconds) } == true
     }
+
+    /// With the day first, or else the month.
+    fileprivate static func time(_ text: String) -> WrittenTime? {
+        (try? WrittenTime(text, order: .dayFirst)) ?? (try? WrittenTime(text, order: .monthFirst))
+    }
+
+    /// Whether it is a number, with or without a unit of energy.
+    static func isAmount(_ text: String) -> Bool { isNumber(EnergyCell(text).number) }
 
     static func isNumber(_ text: String) -> Bool {
         (try? DecimalText(text, .known(.point))) != nil
@@ -174,11 +173,12 @@ struct TableHead {
 }
 
 extension TableHead.Column {
-    fileprivate mutating func add(_ text: String, at place: Int) {
+    fileprivate mutating func add(_ text: String) {
         guard !text.isNoValue else {
             blanks += 1
             return
         }
+        filled += 1
         let period = TableHead.period(text, at: place)
         if let period {
             periods += 1
@@ -191,8 +191,7 @@ extension TableHead.Column {
         } else if TableHead.isTime(text, at: place) || TableHead.isTime(period?.start ?? "") {
             times += 1
             if !hasTimeOfDay, text.utf8.count >= 10 {
-                let times = DateOrder.allCases.lazy.compactMap { try? WrittenTime(text, order: $0) }
-                hasTimeOfDay = times.first?.isMidnight == false
+                hasTimeOfDay = TableHead.time(text)?.isMidnight == false
             }
         }
         if text == previous { repeats += 1 }
@@ -204,12 +203,5 @@ extension TableHead.Column {
             if conversion == nil { conversion = cell.conversion }
         }
         if texts.count < 20 { texts.insert(text) }
-    }
-}
-
-extension WrittenTime {
-    /// Whether a number alone is more likely a time than a counter of energy.
-    fileprivate var isLikely: Bool {
-        (946_684_800...4_102_444_800).contains(wallSeconds)
     }
 }

@@ -44,7 +44,7 @@ struct TextEvidence {
         let cells = record.fields.map(\.trimmed).filter { !$0.isEmpty }
         let caption = ColumnName(cells)
         // "Target, 150" and "Diesel saved, 40" are further figures, and do not describe the rows.
-        let isFigure = cells.contains { TableHead.isNumber(EnergyCell($0).number) }
+        let isFigure = cells.contains { TableHead.isAmount($0) }
         let origin = isFigure ? nil : origin(in: caption)
         ask(about: caption.text, line: record.line, origin, Self.flow(in: caption), labels: nil)
     }
@@ -86,19 +86,16 @@ extension ReadColumns {
     /// Notes where the file has text that ``TextEvidence`` must read.
     mutating func findTexts(_ head: TableHead, besides taken: Set<Int?>) {
         // A title directly above the header has become a part of a column's name.
-        let merged = head.columns.indices.filter {
-            $0 == start?.column || head.columns[$0].blanks == head.rowCount && $0 == 0
-        }
-        titles =
-            head.titles + [TableRecord(line: head.headerLine, fields: merged.map { names[$0] })]
-        labels = head.columns.indices.filter { place in
-            let column = head.columns[place]
-            return !taken.contains(place) && column.energyUnit == nil
-                && !column.isMostly(column.numbers, of: head.rowCount)
-                && !conditions.contains { $0.column == place }
+        let merged: [String] = head.columns.filter {
+            $0.place == start?.column || $0.filled == 0 && $0.place == 0
+        }.map(\.name.text)
+        titles = head.titles + [TableRecord(line: head.headerLine, fields: merged)]
+        labels = head.columns.filter { column in
+            !taken.contains(column.place) && column.energyUnit == nil && !column.isNumeric
+                && !isFiltered(column.place)
                 && !column.name.has(ColumnName.name.union(ColumnName.device))
                 && !Vocabulary.circumstance.matches(column.name)
                 && !TableFile.reasonKeys.contains(column.name.text.nameKey)
-        }
+        }.map(\.place)
     }
 }

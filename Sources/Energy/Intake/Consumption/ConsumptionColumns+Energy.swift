@@ -1,4 +1,3 @@
-import Localization
 import Primitives
 
 /// Chooses the column of consumption, or those of each site or hour.
@@ -18,41 +17,35 @@ extension ConsumptionColumns {
                 || meaning == .consumption && !Vocabulary.consumption.matches(name)
         }
 
+        var isPossible: Bool { isNamed || isNeutral }
         var isPower: Bool { energy.conversion?.isPower == true }
-
-        var use: ColumnUse {
-            ColumnUse(
-                name: name.text.isEmpty ? "\(energy.column + 1)" : name.text, meaning: meaning)
-        }
     }
 
-    mutating func findEnergies(
-        _ head: TableHead, among free: [Int], chosen: [Int], _ options: ReadOptions
-    ) throws(IntakeError) {
-        var all = candidates(in: head, among: free, isInWatts: false)
+    mutating func findEnergies(among free: [TableHead.Column], chosen: [Int]) throws(IntakeError) {
+        var all = candidates(among: free, isInWatts: false)
         // Power is the only candidate then, and the user says its unit.
         if all.allSatisfy({ [.power, .noEnergy, .reactive].contains($0.meaning) }) {
-            all = candidates(in: head, among: free, isInWatts: true)
+            all = candidates(among: free, isInWatts: true)
         }
         isChosen = !chosen.isEmpty
-        if let slots = try slots(head, chosen: chosen, options) {
+        if let slots = try slots(chosen: chosen) {
             read.take(slots)
             slotName = slots.name
             isNamed = slots.name.isConsumption
         } else if isChosen {
             try read.take(chosen, head)
         } else {
-            try choose(among: all, head)
+            try choose(among: all)
         }
         let used = Set(read.energies.map(\.column))
         unused = all.filter { !used.contains($0.energy.column) }.map(\.name.text)
-        if options.timestampMeans == nil, startsWithCounter(head, among: all) {
+        if options.timestampMeans == nil, startsWithCounter(among: all) {
             read.isStampedAtEnd = true
         }
     }
 
     /// Whether the oldest row has only a counter, so that each later one has the energy until then.
-    private func startsWithCounter(_ head: TableHead, among all: [Candidate]) -> Bool {
+    private func startsWithCounter(among all: [Candidate]) -> Bool {
         guard !read.hasWindows, !read.isNamedStart, head.rowCount > 1,
             read.energies.allSatisfy({ head.rows[0].text($0.column).isEmpty })
         else { return false }
@@ -68,49 +61,37 @@ extension ConsumptionColumns {
         }
     }
 
-    private func slots(
-        _ head: TableHead, chosen: [Int], _ options: ReadOptions
-    ) throws(IntakeError) -> DaySlots? {
+    private func slots(chosen: [Int]) throws(IntakeError) -> DaySlots? {
         let all: [DaySlots] = read.daySlots(in: head, options)
         // Naming one hour confirms them all, since a single hour is not the day's consumption.
-        guard chosen.isEmpty, !all.isEmpty else {
-            return all.first { $0.energies.contains { chosen.contains($0.column) } }
-        }
+        guard chosen.isEmpty, !all.isEmpty else { return all.first { $0.includes(any: chosen) } }
         let possible: [DaySlots] = all.filter {
             !$0.name.isNoElectricity && !$0.name.isOutflow
                 && ($0.name.isConsumption || [.energy, .unknown].contains($0.meaning))
         }
-        guard possible.count == 1 else {
-            throw .consumptionColumn(
-                among: all.map {
-                    ColumnUse(name: read.names[$0.energies[0].column], meaning: $0.meaning)
-                })
-        }
-        return possible[0]
+        if possible.count == 1 { return possible[0] }
+        throw .consumptionColumn(among: all.map { $0.use(read.names) })
     }
 
-    private func candidates(in head: TableHead, among free: [Int], isInWatts: Bool) -> [Candidate] {
-        let hasPowerRows: Bool =
-            read.unit.map {
-                head.columns[$0].texts.allSatisfy { ConvertedUnit($0)?.isPower == true }
-            } == true
-        return free.compactMap { place in
-            let column = head.columns[place]
+    private func candidates(among free: [TableHead.Column], isInWatts: Bool) -> [Candidate] {
+        let units: Set<String>? = read.unit.map { head.columns[$0].texts }
+        let hasPowerRows: Bool = units?.allSatisfy { ConvertedUnit($0)?.isPower == true } == true
+        return free.compactMap { column in
             let hasUnit = column.energyUnit != nil || column.name.statesUnit
             // A site's column may be blank in all of the first rows.
             guard
                 column.numbers > 0
                     || hasUnit && column.times == 0 && head.rowCount > TableHead.limit / 2,
-                hasUnit || column.numbers * 2 >= head.rowCount - column.blanks,
+                hasUnit || column.numbers * 2 >= column.filled,
                 !CalendarColumns.years.contains(column.name.folded),
                 !CalendarColumns.months.contains(column.name.folded),
-                !repeatsDayOfMonth(place, head)
+                !repeatsDayOfMonth(column.place)
             else { return nil }
             let isPower = Vocabulary.power.matches(column.name) || column.name.has(["demand"])
+            let energy: ReadColumns.Energy = .init(
+                column: column.place, unit: column.energyUnit, conversion: column.convertedUnit)
             return Candidate(
-                energy: .init(
-                    column: place, unit: column.energyUnit, conversion: column.convertedUnit),
-                name: column.name,
+                energy: energy, name: column.name,
                 meaning: column.evidence(
                     isConsumption: true, isInWatts: isPower && (hasPowerRows || isInWatts)
                 ).meaning)
@@ -118,21 +99,19 @@ extension ConsumptionColumns {
     }
 
     /// "Day" may also be a tariff, so its numbers must be those in the dates.
-    private func repeatsDayOfMonth(_ place: Int, _ head: TableHead) -> Bool {
+    private func repeatsDayOfMonth(_ place: Int) -> Bool {
         guard CalendarColumns.days.contains(head.columns[place].name.folded) else { return false }
         return DateOrder.allCases.contains { order in
             head.rows.allSatisfy { row in
                 let date: String = row.text(read.start?.column)
                 guard let time = try? WrittenTime(date, order: order) else { return false }
-                return Int(row.text(place)) == LocalDay(number: time.dayNumber).date.day
+                return Int(row.text(place)) == time.day.day
             }
         }
     }
 
     /// The columns that can be electricity, without those that a better one makes needless.
-    private func likely(among all: [Candidate], _ head: TableHead) throws(IntakeError)
-        -> [Candidate]
-    {
+    private func likely(among all: [Candidate]) throws(IntakeError) -> [Candidate] {
         var energies = all.filter { ![.power, .noEnergy, .reactive].contains($0.meaning) }
         energies.removeAll { $0.name.unreadUnit != nil }
         // Beside gas in a unit of energy, "Energy" may be the sum of both.
@@ -156,11 +135,11 @@ extension ConsumptionColumns {
             energies.removeAll { $0.meaning == .unknown }
         }
         // A bill has the meter's counts beside their difference.
-        if energies.contains(where: { ($0.isNamed || $0.isNeutral) && !$0.name.isCounter }) {
+        if energies.contains(where: { $0.isPossible && !$0.name.isCounter }) {
             energies.removeAll(where: \.name.isCounter)
         }
         if !energies.allSatisfy(\.name.isPerDay) { energies.removeAll(where: \.name.isPerDay) }
-        let possible = energies.filter { $0.isNamed || $0.isNeutral }
+        let possible = energies.filter(\.isPossible)
         let relations = try ColumnRelations(
             possible.map(\.energy.column), head, device: read.device)
         // Two sites or two tariffs may well consume the same.
@@ -170,20 +149,18 @@ extension ConsumptionColumns {
         return energies.filter { !repeated.contains($0.energy.column) }
     }
 
-    private mutating func choose(among all: [Candidate], _ head: TableHead) throws(IntakeError) {
-        let energies = try likely(among: all, head)
+    private mutating func choose(among all: [Candidate]) throws(IntakeError) {
+        let energies = try likely(among: all)
         let named = energies.filter(\.isNamed)
         let parts = energies.filter { !$0.name.isTotal }
-        let totals = energies.filter { $0.name.isTotal && ($0.isNamed || $0.isNeutral) }
-        let areTariffs = parts.allSatisfy { $0.name.isTariff && ($0.isNamed || $0.isNeutral) }
+        let totals = energies.filter { $0.name.isTotal && $0.isPossible }
+        let areTariffs = parts.allSatisfy { $0.name.isTariff && $0.isPossible }
         // A constant without a unit is a code, whatever its name.
         let hasCodes = parts.contains {
             !$0.energy.hasUnit && head.rowCount > 3
                 && head.columns[$0.energy.column].texts.count == 1
         }
-        if !hasCodes, !Self.hasSum(among: parts, head), !mayBeFlows(parts, head),
-            let sites = sites(parts)
-        {
+        if !hasCodes, !hasSum(among: parts), !mayBeFlows(parts), let sites = sites(parts) {
             read.energies = sites
             isNamed = named.count >= sites.count
         } else if totals.count == 1, areTariffs {
@@ -202,16 +179,17 @@ extension ConsumptionColumns {
         } else {
             // Columns of the same name can only be chosen by their numbers.
             let same = Dictionary(grouping: all, by: \.name.text)
-            throw .consumptionColumn(
-                among: all.map {
-                    same[$0.name.text]?.count == 1
-                        ? $0.use : ColumnUse(name: "\($0.energy.column + 1)", meaning: $0.meaning)
-                })
+            let uses: [ColumnUse] = all.map {
+                let isNamed: Bool = same[$0.name.text]?.count == 1 && !$0.name.text.isEmpty
+                return .init(
+                    name: isNamed ? $0.name.text : "\($0.energy.column + 1)", meaning: $0.meaning)
+            }
+            throw .consumptionColumn(among: uses)
         }
     }
 
     /// Whether unknown headers may mean import, export or cost, and not be the names of places.
-    private func mayBeFlows(_ parts: [Candidate], _ head: TableHead) -> Bool {
+    private func mayBeFlows(_ parts: [Candidate]) -> Bool {
         let unknown: [Candidate] = parts.filter {
             !$0.isNamed && !$0.name.has(ColumnName.site.union(ColumnName.device))
         }
@@ -231,7 +209,7 @@ extension ConsumptionColumns {
     }
 
     /// Whether a column is the sum of the others, under a name in any language.
-    private static func hasSum(among parts: [Candidate], _ head: TableHead) -> Bool {
+    private func hasSum(among parts: [Candidate]) -> Bool {
         guard parts.count > 2, head.rowCount > 1 else { return false }
         return DecimalMark.allCases.contains { mark in
             let rows: [[Double]] = head.rows.map { row in

@@ -1,7 +1,7 @@
 /// Finds the unit of consumption, which utilities also put in labels and in the preamble.
 extension ConsumptionColumns {
     /// Call it before the columns of energy are chosen.
-    mutating func findUnitColumn(_ head: TableHead, _ options: ReadOptions) {
+    mutating func findUnitColumn() {
         guard read.unit == nil else { return }
         // "Active Import Interval (kW)" states a unit, but the status "W" does not.
         let labels: Int? = head.columns.firstIndex { column in
@@ -14,7 +14,7 @@ extension ConsumptionColumns {
     }
 
     /// Gives each column of energy the unit of its header, or else that of the preamble.
-    mutating func assignUnits(_ head: TableHead) throws(IntakeError) {
+    mutating func assignUnits() throws(IntakeError) {
         // Of several columns of units, each belongs to the values before it.
         if read.unit != nil, let last = read.energies.last?.column, last + 1 < head.columns.count,
             read.names[last + 1] == read.name(read.unit)
@@ -31,7 +31,7 @@ extension ConsumptionColumns {
             }
             guard let stating = own.otherUnit == nil ? title : own else { continue }
             if let unit = stating.unreadUnit {
-                throw .question(.otherUnit(unit, column: read.names[energy.column]))
+                throw .otherUnit(unit, column: read.names[energy.column])
             }
             read.energies[index].unit = stating.unit
             read.energies[index].label = stating.text
@@ -46,16 +46,14 @@ extension ConsumptionColumns {
     }
 
     /// Leaves out the rows of other flows, and notes the units of the remaining ones.
-    mutating func readLabels(_ table: TableFile, _ head: TableHead, _ options: ReadOptions)
-        throws(IntakeError)
-    {
-        var found: RowLabels = try RowLabels(table, self)
+    mutating func readLabels() throws(IntakeError) {
+        var found: RowLabels = try .init(self)
         // Each round reads the whole file.
         while read.excluded.count < 4, let exclusion = found.exclusion,
             read.excluded[exclusion.column] == nil
         {
             read.excluded[exclusion.column] = exclusion.texts
-            found = try RowLabels(table, self)
+            found = try RowLabels(self)
         }
         try found.check()
         if found.areAllConsumption { isNamed = true }

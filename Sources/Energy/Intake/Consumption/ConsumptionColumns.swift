@@ -6,6 +6,9 @@ struct ConsumptionColumns {
     /// The site of a file that names none.
     static let onlySite = "Site"
 
+    let table: TableFile
+    private(set) var head: TableHead
+    private(set) var options: ReadOptions
     var read = ReadColumns()
     /// Whether the user chose the column of energy, and whether its name says consumption.
     var isChosen = false
@@ -30,41 +33,48 @@ struct ConsumptionColumns {
 
     init(_ table: TableFile, _ options: ReadOptions) throws(IntakeError) {
         let records = try Self.head(of: table)
-        guard var head = TableHead(records, of: table) else {
+        guard let head = TableHead(records, of: table) else {
             throw TableHead.dayNumber(in: records).map { .dayNumbers($0) }
                 ?? .unknownLayout(found: [])
         }
+        self.table = table
+        self.head = head
+        self.options = options
         let above = records.filter { $0.line < head.firstLine }
         header = above.last.flatMap { $0.fields.count > 1 ? $0 : nil }
         read.names = head.columns.map(\.name.text)
         read.headerLine = above.last?.lastLine ?? 0
         read.isConsumption = true
         factors = try FactorColumn.all(in: read.names)
-        country = head.columns.indices.last {
-            head.columns[$0].name.has(ColumnName.country) && head.columns[$0].times == 0
-                && FactorColumn(head.columns[$0].name.text, at: $0) == nil
+        country = head.columns.lastIndex {
+            $0.name.has(ColumnName.country) && $0.times == 0
+                && FactorColumn($0.name.text, at: $0.place) == nil
         }
-        var options = options
-        options.roles = options.roles.filter { head.columns.indices.contains($0.key) }
-        try findTimes(&head, options)
+        self.options.roles = options.roles.filter { head.columns.indices.contains($0.key) }
+        try findColumns(below: above)
+    }
+
+    private mutating func findColumns(below above: [TableRecord]) throws(IntakeError) {
+        try findTimes()
         if above.count > 1, read.daySlots(in: head, options).isEmpty, let problem = misreadHeader {
             throw .row(problem, in: table)
         }
         var taken = try read.findDetails(head, options)
-        findUnitColumn(head, options)
+        findUnitColumn()
         taken.formUnion([country, read.unit] + factors.values.map(\.place))
         let chosen = try read.columns(named: options.columns) + options.columns(as: .consumption)
-        let free = head.columns.indices.filter { !taken.contains($0) && !chosen.contains($0) }
-        try findSite(head, among: free, options)
-        try findCovered(head, among: free.filter { $0 != read.device }, table)
-        let rest = free.filter { $0 != read.device && $0 != covered?.column }
-        findFlows(head, among: rest)
-        try findEnergies(head, among: rest, chosen: chosen, options)
-        try assignUnits(head)
-        findLabels(head, among: rest)
-        try checkReactiveUnit(head.titles)
+        var free = head.columns.filter { !taken.contains($0.place) && !chosen.contains($0.place) }
+        try findSite(among: free)
+        free.removeAll { $0.place == read.device }
+        try findCovered(among: free)
+        free.removeAll { $0.place == covered?.column }
+        findFlows(among: free)
+        try findEnergies(among: free, chosen: chosen)
+        try assignUnits()
+        findLabels(among: free.map(\.place))
+        try checkReactiveUnit()
         try checkTitles(above)
-        try readLabels(table, head, options)
+        try readLabels()
         guard read.device == nil, read.energies.allSatisfy({ $0.device == nil }) else { return }
         if let country, options.deviceExternalID == nil {
             read.device = country
@@ -76,14 +86,12 @@ struct ConsumptionColumns {
     /// Spreadsheets pad a title with empty cells, which would make it a part of a column's name.
     private static func head(of table: TableFile) throws(IntakeError) -> [TableRecord] {
         let records = try table.head().prefix(TableHead.limit)
-        let titles = records.prefix { $0.fields.dropFirst().allSatisfy(\.trimmed.isEmpty) }
+        let titles = records.prefix { $0.isTitle }
         return titles.map { TableRecord(line: $0.line, fields: [$0.text(0)]) }
             + records.dropFirst(titles.count)
     }
 
-    private mutating func findTimes(
-        _ head: inout TableHead, _ options: ReadOptions
-    ) throws(IntakeError) {
+    private mutating func findTimes() throws(IntakeError) {
         for (place, column) in head.columns.enumerated() {
             let isNamed = column.name.has(ColumnName.start.union(ColumnName.end))
             let isNumber = column.numbers >= column.times
@@ -96,7 +104,7 @@ struct ConsumptionColumns {
                 || ["start", "end"].contains(column.name.folded) && column.clocks == 0
             {
                 // A mistyped time is a fault of its row, also in a short file.
-                head.columns[place].times = head.rowCount - column.blanks
+                head.columns[place].times = column.filled
             }
         }
         try read.findTimes(head, options)
@@ -106,34 +114,28 @@ struct ConsumptionColumns {
     /// A first row with an invalid time looks like the last row of the header.
     private var misreadHeader: RowProblem? {
         guard let header, !header.isTotal, let place = read.start?.column,
-            header.fields.contains(where: { TableHead.isNumber(EnergyCell($0).number) }),
+            header.fields.contains(where: { TableHead.isAmount($0) }),
             !ColumnName([header.text(place)]).has(
                 ColumnName.date.union(ColumnName.start).union(CalendarColumns.months))
         else { return nil }
-        return RowProblem(
-            line: header.line, message: WrittenTime.malformed(header.text(place)).message)
+        return header.problem(WrittenTime.malformed(header.text(place)).message)
     }
 
-    private mutating func findSite(
-        _ head: TableHead, among free: [Int], _ options: ReadOptions
-    ) throws(IntakeError) {
-        let numeric = free.filter { head.columns[$0].numbers > 0 }
-        let possible = free.filter { place in
-            let (column, name) = (head.columns[place], head.columns[place].name)
-            let isAdded = read.conditions.contains { $0.column == place && $0.texts.count > 1 }
-            guard column.mayHaveNames(rows: head.rowCount, isConsumption: true),
-                !name.has(ColumnName.flow)
-            else {
-                return false
-            }
+    private mutating func findSite(among free: [TableHead.Column]) throws(IntakeError) {
+        let numeric = free.filter { $0.numbers > 0 }
+        let possible = free.filter { column in
+            let name: ColumnName = column.name
+            let isAdded = read.conditions.contains { $0 == column.place && $1.count > 1 }
+            guard column.mayHaveNames(isConsumption: true), !name.has(ColumnName.flow)
+            else { return false }
             guard !isAdded || name.has(ColumnName.site) else { return false }
-            guard column.isMostly(column.numbers, of: head.rowCount) else { return true }
+            guard column.isNumeric else { return true }
             // The only numbers are the energy, and a column "Office" has that of one site.
             return (numeric.count > 1 || !options.columns.isEmpty)
                 && !["office", "store", "plant"].contains(name.folded)
         }
         let ranks = [ColumnName.site, ColumnName.name, ColumnName.device, ColumnName.supplyPoint]
-        let ranked = ranks.flatMap { words in possible.filter { head.columns[$0].name.has(words) } }
+        let ranked = ranks.flatMap { words in possible.filter { $0.name.has(words) }.map(\.place) }
         let sites = ranked.filter { !read.numbersRows($0, head, beside: ranked) }
         read.device = try options.column(as: .device) ?? sites.first
         // Meters with names such as "Main" and "Kitchen" may count the same energy twice.
@@ -146,12 +148,11 @@ struct ConsumptionColumns {
     }
 
     /// Whether a site has meters whose times overlap, so that each must become a site.
-    func hasParallelMeters(in table: TableFile, _ options: ReadOptions) throws(IntakeError) -> Bool
-    {
+    func hasParallelMeters() throws(IntakeError) -> Bool {
         guard meters != nil else { return false }
         var apart: ConsumptionColumns = self
         apart.read.meter = meters
-        let file: ReadFile = try .init(table, consumption: apart, options)
+        let file: ReadFile = try .init(consumption: apart)
         var ends: [Substring: Int] = [:]
         for (id, survey) in file.series.all.sorted(by: { $0.survey.first < $1.survey.first }) {
             let site: Substring = id.folded[..<(id.folded.lastIndex(of: "(") ?? id.folded.endIndex)]
@@ -162,7 +163,7 @@ struct ConsumptionColumns {
         return false
     }
 
-    private mutating func findLabels(_ head: TableHead, among free: [Int]) {
+    private mutating func findLabels(among free: [Int]) {
         let others: [Int] = [read.unit, read.device].compactMap(\.self) + free
         labels = (flows + others.filter { !flows.contains($0) }).filter { place in
             let column = head.columns[place]
@@ -173,32 +174,25 @@ struct ConsumptionColumns {
         }
     }
 
-    private mutating func findCovered(
-        _ head: TableHead, among free: [Int], _ table: TableFile
-    ) throws(IntakeError) {
-        let found = free.filter { place in
-            let column = head.columns[place]
-            let hasUnit = column.energyUnit != nil
-            return column.name.has(ColumnName.covered)
-                && (hasUnit || column.name.words.isSubset(of: ColumnName.covered.union(["by"])))
+    private mutating func findCovered(among free: [TableHead.Column]) throws(IntakeError) {
+        let found = free.filter { column in
+            column.name.has(ColumnName.covered)
+                && (column.energyUnit != nil
+                    || column.name.words.isSubset(of: ColumnName.covered.union(["by"])))
         }
         guard found.count < 2 else {
-            throw .unsuitable(
-                path: table.name,
-                reason: Phrase(
+            throw table.unsuitable(
+                Phrase(
                     "Add up the energy that other instruments cover in one column: {columns}.",
-                    ["columns": PhraseValue.abridged(found.map { read.names[$0].cell })]))
+                    ["columns": PhraseValue.abridged(found.map(\.name.text.cell))]))
         }
-        covered = found.first.map { .init(column: $0, unit: head.columns[$0].energyUnit) }
-        read.otherNumbers = found
+        covered = found.first.map { .init(column: $0.place, unit: $0.energyUnit) }
+        read.otherNumbers = found.map(\.place)
     }
 
-    private mutating func findFlows(_ head: TableHead, among free: [Int]) {
-        flows = free.filter { place in
-            let name = head.columns[place].name
-            return name.has(ColumnName.flow) && !name.has(ColumnName.site)
-                && !read.conditions.contains { $0.column == place }
-        }
+    private mutating func findFlows(among free: [TableHead.Column]) {
+        flows = free.filter { $0.name.has(ColumnName.flow) && !$0.name.has(ColumnName.site) }
+            .map(\.place).filter { !read.isFiltered($0) }
         guard read.hasWindows else { return }
         read.kind = flows.first { place in
             let texts = head.columns[place].texts
@@ -207,22 +201,23 @@ struct ConsumptionColumns {
     }
 
     /// If the file's only unit is one such as kvarh, no choice of a column or unit overrules it.
-    private func checkReactiveUnit(_ titles: [TableRecord]) throws(IntakeError) {
-        guard !read.hasUnit else { return }
-        let names: [ColumnName] = titles.map { ColumnName($0.fields) }
-        guard !names.contains(where: \.statesUnit),
-            let index = names.firstIndex(where: { $0.folded.contains("varh") })
+    private func checkReactiveUnit() throws(IntakeError) {
+        guard !read.hasUnit, !head.titles.contains(where: \.name.statesUnit),
+            let title = head.titles.first(where: { $0.name.folded.contains("varh") })
         else { return }
-        throw .noElectricity(
-            Phrase(
-                "Line {line} says “{text}”.",
-                ["line": String(titles[index].line), "text": names[index].text.cell]))
+        throw .noElectricity(quotation(title))
+    }
+
+    private func quotation(_ title: TableRecord) -> Phrase {
+        Phrase(
+            "Line {line} says “{text}”.",
+            ["line": String(title.line), "text": title.name.text.cell])
     }
 
     /// Under a neutral name, the other headers and the titles can show that it is generation.
     private func checkTitles(_ above: [TableRecord]) throws(IntakeError) {
         guard !isChosen, let header else { return }
-        let titles = above.dropLast().map { (line: $0.line, name: ColumnName($0.fields)) }
+        let titles: [TableRecord] = above.dropLast()
         if !(titles.map(\.name) + [ColumnName(energyNames)]).contains(
             where: Vocabulary.electricity.matches),
             let title = titles.first(where: {
@@ -230,9 +225,7 @@ struct ConsumptionColumns {
             })
         {
             throw .ask(
-                Phrase(
-                    "Line {line} says “{text}”.",
-                    ["line": String(title.line), "text": title.name.text.cell]),
+                quotation(title),
                 Phrase("Use a file of the electricity that your sites consumed."),
                 Phrase("Choose the column only if that text is misleading."), remedy: .set(.column))
         }
@@ -241,11 +234,11 @@ struct ConsumptionColumns {
             $0.name.meaningOfLabel == .generation
                 || $0.name.isOutflow && !$0.name.folded.contains("export")
         }) {
-            throw .generation(line: title.line, text: title.name.text, columns: energyNames)
+            throw .generation(quotation(title), columns: energyNames)
         }
         let names = header.fields.map(\.trimmed).joined(separator: ",")
         // Some utilities call their meter a device.
-        let isOfUtility: Bool = ColumnName(header.fields).has(["nmi", "mpan", "esiid", "icp"])
+        let isOfUtility: Bool = header.name.has(["nmi", "mpan", "esiid", "icp"])
         if ColumnName([header.text(read.device)]).has(ColumnName.generator) && !isOfUtility
             || ReadColumns.ownHeaders.contains(names)
         {

@@ -54,23 +54,23 @@ package struct ConsumptionFile: Sendable {
             try options.check()
             table = try table.forConsumption(options)
             var columns = try ConsumptionColumns(table, options)
-            if try columns.hasParallelMeters(in: table, options) {
-                columns.read.meter = columns.meters
+            if try columns.hasParallelMeters() { columns.read.meter = columns.meters }
+            let file = try ReadFile(consumption: columns)
+            let zones = try read(file, columns, country: country)
+            guard !sites.isEmpty else { throw .unknownLayout(found: []) }
+            notes = file.notes(on: columns, zones: Set(zones.values))
+            addRowNotes()
+            if case .feed = table.content, zones.isEmpty,
+                let doubt = GreenButtonFeed.doubt(about: sites[0].rows[0], in: options.timeZone)
+            {
+                notes.append(doubt)
             }
-            try read(table, columns, options, country: country)
         } catch {
             throw error.forConsumption(in: table)
         }
     }
 
-    private mutating func read(
-        _ table: TableFile, _ columns: ConsumptionColumns, _ options: ReadOptions,
-        country: CountryCode?
-    ) throws(IntakeError) {
-        let file = try ReadFile(table, consumption: columns, options)
-        let zones = try read(file, columns, country: country)
-        guard !sites.isEmpty else { throw .unknownLayout(found: []) }
-        notes = file.notes(on: columns, zones: Set(zones.values))
+    private mutating func addRowNotes() {
         let absurd: [Row] = sites.flatMap(\.rows.absurd).sorted { $0.wattHours > $1.wattHours }
         if let highest = absurd.first {
             notes.append(
@@ -89,11 +89,6 @@ package struct ConsumptionFile: Sendable {
                     "{count} row is left out: it repeats or adds up others.",
                     plural: "{count} rows are left out: they repeat or add up others.",
                     count: redundantRows))
-        }
-        if case .feed = table.content, zones.isEmpty,
-            let doubt = GreenButtonFeed.doubt(about: sites[0].rows[0], in: options.timeZone)
-        {
-            notes.append(doubt)
         }
     }
 
@@ -143,9 +138,8 @@ package struct ConsumptionFile: Sendable {
             }
             total = rows.reduce(total) { $0 + UInt128($1.wattHours) }
             guard total <= Self.wattHourLimit else {
-                throw .unsuitable(
-                    path: file.table.name,
-                    reason: Phrase("The consumption is over 500 TWh: check its unit."))
+                throw file.table.unsuitable(
+                    Phrase("The consumption is over 500 TWh: check its unit."))
             }
             if !columns.isChosen, !columns.isNamed, rows.followTheSun {
                 throw .generation(
@@ -154,9 +148,8 @@ package struct ConsumptionFile: Sendable {
                         ["site": id.text.cell]), columns: columns.energyNames)
             }
             guard let country = facts.countries[id] ?? country else {
-                throw .unsuitable(
-                    path: file.table.name,
-                    reason: Phrase(
+                throw file.table.unsuitable(
+                    Phrase(
                         """
                         The site in line {line} has no country. Specify the country, or write it \
                         in a column “country”.

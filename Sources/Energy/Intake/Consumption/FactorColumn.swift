@@ -68,35 +68,26 @@ struct FactorColumn: Sendable {
     func value(
         in record: TableRecord, _ rule: DecimalRule, isOffGrid: Bool = false
     ) throws(RowProblem) -> UInt64? {
-        let text = record.text(place)
-        guard !text.isNoValue else { return nil }
-        do {
-            return try value(text, rule, isOffGrid: isOffGrid)
-        } catch {
-            throw RowProblem(line: record.line, column: name, message: error.message)
-        }
-    }
-
-    private func value(
-        _ text: String, _ rule: DecimalRule, isOffGrid: Bool
-    ) throws(ValueProblem) -> UInt64 {
-        guard let places else { throw ValueProblem(Phrase("convert this column to g/kWh")) }
-        // No factor has thousands of kilograms.
-        let rule = places > 3 ? .known(text.contains(",") ? .comma : .point) : rule
-        let number = try DecimalText(text, rule)
-        guard !number.isNegative, let value = number.rounded(places: places), value <= Self.maximum
-        else {
-            throw ValueProblem(
-                Phrase("“{text}” is not a factor of 0 to 10 kg/kWh", ["text": text.cell]))
-        }
-        // Published tables have 1 g for some grids of hydropower. Kerosene lamps have several kg.
-        let isSmall = isOffGrid ? value <= 10_000 : value < 2_000 && value != 1_000
-        guard places > 3 || value == 0 || !isSmall else {
+        try record.value(place, named: name) { text throws(ValueProblem) in
+            guard !text.isNoValue else { return nil }
+            guard let places else { throw ValueProblem(Phrase("convert this column to g/kWh")) }
+            // No factor has thousands of kilograms.
+            let rule = places > 3 ? .known(text.contains(",") ? .comma : .point) : rule
+            let number = try DecimalText(text, rule)
+            guard !number.isNegative, let value = number.rounded(places: places),
+                value <= Self.maximum
+            else {
+                throw ValueProblem(
+                    Phrase("“{text}” is not a factor of 0 to 10 kg/kWh", ["text": text.cell]))
+            }
+            // Published tables have 1 g for some grids of hydropower. Kerosene lamps
+            // have several kg.
+            let isSmall = isOffGrid ? value <= 10_000 : value < 2_000 && value != 1_000
+            if places > 3 || value == 0 || !isSmall { return UInt64(value) }
             throw ValueProblem(
                 Phrase(
                     "“{text}” looks like kg/kWh: write grams, or put kg/kWh in the column's name",
                     ["text": text.cell]))
         }
-        return UInt64(value)
     }
 }

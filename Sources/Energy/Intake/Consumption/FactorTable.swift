@@ -30,9 +30,7 @@ package struct FactorTable: Sendable {
         var (records, count) = (try table.records(), 0)
         while let found = try records.next() {
             count += found.count
-            guard count <= Self.rowLimit else {
-                throw .tooManyRows(table.name, limit: Self.rowLimit)
-            }
+            try table.check(rows: count, limit: Self.rowLimit)
             do throws(RowProblem) {
                 for result in found {
                     let record = try result.get()
@@ -49,7 +47,7 @@ package struct FactorTable: Sendable {
             }
         }
         guard countries.isEmpty, offGrid.isEmpty else { return }
-        throw .unsuitable(path: table.name, reason: Phrase("This file has no emission factors."))
+        throw table.unsuitable(Phrase("This file has no emission factors."))
     }
 
     private mutating func addCountry(_ record: TableRecord, _ columns: Columns) throws(RowProblem) {
@@ -59,10 +57,8 @@ package struct FactorTable: Sendable {
             residual: try columns.factors[.residual]?.value(in: record, columns.decimal),
             margin: try columns.factors[.margin]?.value(in: record, columns.decimal))
         guard countries.updateValue(grid, forKey: country) ?? grid == grid else {
-            throw RowProblem(
-                line: record.line,
-                message: Phrase(
-                    "an earlier row has other factors for {country}", ["country": country]))
+            throw record.problem(
+                Phrase("an earlier row has other factors for {country}", ["country": country]))
         }
         if sources[country] == nil { sources[country] = Self.source(record.text(columns.source)) }
     }
@@ -84,7 +80,7 @@ package struct FactorTable: Sendable {
         }
         let column = columns.factors[.average]
         guard let factor = try column?.value(in: record, columns.decimal, isOffGrid: true) else {
-            throw RowProblem(line: record.line, column: column?.name, message: Phrase("no value"))
+            throw record.problem(Phrase("no value"), column: column?.name)
         }
         let source = try columns.read(columns.source, record, ConsumptionFile.name)
         // A buyer may hold only a part of a device's year, so its tier is unknown.
@@ -122,9 +118,8 @@ package struct FactorTable: Sendable {
                 decimal = table.form.isByProgram ? .plain : .open
                 return
             }
-            throw .unsuitable(
-                path: table.name,
-                reason: Phrase(
+            throw table.unsuitable(
+                Phrase(
                     "A table of emission factors has the header {grid}, or {offGrid}.",
                     [
                         "grid":
@@ -136,12 +131,7 @@ package struct FactorTable: Sendable {
         func read<Value>(
             _ place: Int?, _ record: TableRecord, _ parse: (String) throws(ValueProblem) -> Value
         ) throws(RowProblem) -> Value {
-            do {
-                return try parse(record.text(place))
-            } catch {
-                throw RowProblem(
-                    line: record.line, column: header.text(place), message: error.message)
-            }
+            try record.value(place, named: header.text(place), parse)
         }
     }
 }

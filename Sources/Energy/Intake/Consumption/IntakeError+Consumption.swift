@@ -13,13 +13,7 @@ extension IntakeError {
             } else {
                 Phrase("Line {line}: {problem}", ["line": line, "problem": row.message])
             }
-        return row.remedy.map { .ask(reason, remedy: $0) }
-            ?? .unsuitable(path: table.name, reason: reason)
-    }
-
-    static func tooManyRows(_ name: String, limit: Int) -> IntakeError {
-        .unsuitable(
-            path: name, reason: Phrase("This file has over {limit} rows.", ["limit": limit]))
+        return row.remedy.map { .ask(reason, remedy: $0) } ?? table.unsuitable(reason)
     }
 
     static func uses(_ uses: [ColumnUse]) -> Phrase {
@@ -35,7 +29,7 @@ extension IntakeError {
             remedy: .choose([]))
     }
 
-    static func ask(_ sentences: Phrase..., remedy: Remedy) -> IntakeError {
+    static func ask(_ sentences: Phrase..., remedy: Remedy? = nil) -> IntakeError {
         .question(.worded(ImportProblem(Phrase(sentences: sentences), remedy: remedy)))
     }
 
@@ -48,10 +42,13 @@ extension IntakeError {
             remedy: .choose([ReadAnswer(.column, among: columns)]))
     }
 
-    static func generation(line: Int, text: String, columns: [String]) -> IntakeError {
-        .generation(
-            Phrase("Line {line} says “{text}”.", ["line": String(line), "text": text.cell]),
-            columns: columns)
+    /// - Parameter possible: those of the column's texts that may be consumption.
+    static func flows(in column: String, _ texts: [String], possible: [String]) -> IntakeError {
+        .ask(
+            Phrase("The rows are of several meters or flows."),
+            ReadQuestion.contents(column, texts),
+            Phrase("Choose the rows that are consumption; several are added up."),
+            remedy: .choose([ReadQuestion.rows(column, possible, likely: nil)]))
     }
 
     static func consumptionColumn(among uses: [ColumnUse]) -> IntakeError {
@@ -79,20 +76,15 @@ extension IntakeError {
     func forConsumption(in table: TableFile) -> IntakeError {
         switch self {
         case .unknownLayout, .question(.timeMissing):
-            .unsuitable(
-                path: table.name,
-                reason: Phrase(sentences: [
+            table.unsuitable(
+                Phrase(sentences: [
                     Phrase("This file has no rows with a date and the consumption."),
                     Phrase(
                         "A header that is always recognised: {header}.",
                         ["header": "site,country,start,end,consumption_kwh"]),
                 ]))
         case .question(.severalSeries(let column, let texts)):
-            .ask(
-                Phrase("The rows are of several meters or flows."),
-                ReadQuestion.contents(column, texts),
-                Phrase("Choose the rows that are consumption; several are added up."),
-                remedy: .choose([ReadQuestion.rows(column, texts, likely: nil)]))
+            .flows(in: column, texts, possible: texts)
         case .question(.unitMissing):
             .ask(
                 problem.phrase, Phrase("It can be energy, such as kWh, or mean power, such as kW."),

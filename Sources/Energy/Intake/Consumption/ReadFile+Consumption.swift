@@ -1,5 +1,4 @@
 import Localization
-import Wire
 
 /// The steps in which a file of consumption differs from one of readings.
 extension ReadFile {
@@ -15,23 +14,20 @@ extension ReadFile {
         try sortDayColumns()
         try findZonesAndEnds()
         try addRows()
-        try survey(options)
+        try survey()
         if let firstProblem { throw .row(firstProblem, in: table) }
         guard series.count <= ConsumptionFile.siteLimit else {
-            throw .unsuitable(
-                path: table.name,
-                reason: Phrase(
-                    "This file has over {limit} sites.", ["limit": ConsumptionFile.siteLimit]))
+            throw table.unsuitable(
+                Phrase("This file has over {limit} sites.", ["limit": ConsumptionFile.siteLimit]))
         }
         try findConsumptionKind(isNamed: isNamed)
-        try surveyCounterParts(options)
+        try surveyCounterParts()
         try findClosingTimes()
         try findLengths(options)
     }
 
     private mutating func findZonesAndEnds() throws(IntakeError) {
         guard columns.zone != nil || columns.end != nil && columns.end?.clock == nil else { return }
-        var reader = reader
         var ends = PeriodEnds()
         try forEachRecord { record in
             guard reader.isChosen(record), !reader.isRemark(record) else { return true }
@@ -45,7 +41,6 @@ extension ReadFile {
             return true
         }
         reader.hasWholeEnds = ends.areInclusive
-        self.reader = reader
     }
 
     /// Unlike the sun, a load can rise all day or all year, so a counter needs more evidence.

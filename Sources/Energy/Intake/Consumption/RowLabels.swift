@@ -1,5 +1,3 @@
-import Localization
-
 /// The labels of a consumption file's rows, which can say that a row is gas, an export or a cost.
 struct RowLabels {
     private enum Flow {
@@ -28,10 +26,10 @@ struct RowLabels {
     private var sites: [String: Set<String>] = [:]
 
     /// - Throws: also if the file has too many values, before any of them is parsed.
-    init(_ table: TableFile, _ columns: ConsumptionColumns) throws(IntakeError) {
+    init(_ columns: ConsumptionColumns) throws(IntakeError) {
         self.columns = columns
-        let reader: RowReader = RowReader(table, columns.read, ReadOptions())
-        try table.forEachRecord(below: columns.read.headerLine) { record in
+        let reader: RowReader = .init(columns.table, columns.read, ReadOptions())
+        try columns.table.forEachRecord(below: columns.read.headerLine) { record in
             guard reader.isChosen(record), !reader.isRemark(record) else { return true }
             for place in columns.labels where texts[place, default: []].count < Self.textLimit {
                 texts[place, default: []].insert(record.text(place))
@@ -43,9 +41,7 @@ struct RowLabels {
             }
             return values <= ConsumptionFile.rowLimit
         }
-        guard values <= ConsumptionFile.rowLimit else {
-            throw .tooManyRows(table.name, limit: ConsumptionFile.rowLimit)
-        }
+        try columns.table.check(rows: values, limit: ConsumptionFile.rowLimit)
     }
 
     /// The number of negative values, if the meter nets exports. A few negative values are faults,
@@ -84,29 +80,23 @@ struct RowLabels {
     func check() throws(IntakeError) {
         for place in columns.labels {
             let flows: [String: Flow] = flows(in: place)
-            guard flows.values.contains(.other) || flows.values.contains(.unlisted) else {
+            guard flows.values.contains(where: { $0 == .other || $0 == .unlisted }) else {
                 continue
             }
             let name: String = columns.read.names[place]
             let possible: [String] = flows.filter { $0.value != .other }.keys.sorted()
-            let contents: Phrase = ReadQuestion.contents(name, flows.keys.sorted())
-            guard possible.isEmpty else {
-                throw .ask(
-                    Phrase("The rows are of several meters or flows."), contents,
-                    Phrase("Choose the rows that are consumption; several are added up."),
-                    remedy: .choose([ReadQuestion.rows(name, possible, likely: nil)]))
-            }
+            let all: [String] = flows.keys.sorted()
+            guard possible.isEmpty else { throw .flows(in: name, all, possible: possible) }
             // The user's column overrules a doubt about the direction, but gas stays gas.
-            if !columns.isChosen || flows.keys.contains(where: { ColumnName([$0]).isNoElectricity })
-            {
-                throw .noElectricity(contents)
+            if !columns.isChosen || all.contains(where: { ColumnName([$0]).isNoElectricity }) {
+                throw .noElectricity(ReadQuestion.contents(name, all))
             }
         }
     }
 
     /// Empty if the user chose rows by this column, or if it has names and not labels.
     private func flows(in place: Int) -> [String: Flow] {
-        guard !columns.read.conditions.contains(where: { $0.column == place }) else { return [:] }
+        guard !columns.read.isFiltered(place) else { return [:] }
         let cells: [String] = Array(texts[place, default: []])
         let labels: [ColumnName] = cells.map { ColumnName([String($0.prefix(200))]) }
         let flows: [Flow] = labels.map(Self.flow)
@@ -122,10 +112,8 @@ struct RowLabels {
 
     private static func flow(of label: ColumnName) -> Flow {
         if label.text.hasPrefix(unknownCode) { return .unlisted }
-        if label.isNoElectricity || label.isOutflow { return .other }
-        if ["counter", "extreme value", "second measurement", "other quantity"].contains(
-            label.folded)
-        {
+        let unread: [String] = ["counter", "extreme value", "second measurement", "other quantity"]
+        if label.isNoElectricity || label.isOutflow || unread.contains(label.folded) {
             return .other
         }
         if label.has(["forecast", "budget", "target"]) { return .other }

@@ -10,46 +10,41 @@ struct SiteFacts {
 
     private let columns: ConsumptionColumns
     private let reader: RowReader
+    /// Whether a row has the energy of one site and period.
+    private let isPlain: Bool
     /// The cells of each site's last row, since most rows repeat them.
     private var latest: [ExternalID: [String]] = [:]
 
     init(_ file: ReadFile, _ columns: ConsumptionColumns) throws(IntakeError) {
         (self.columns, reader) = (columns, file.reader)
-        var failure: IntakeError?
-        let isPlain =
+        isPlain =
             !file.hasSeveralReadingsPerRow && file.kind == .energy
             && (file.columns.conversions.isEmpty || columns.covered?.unit != nil)
-        try file.forEachRecord { record in
+        try file.forEachRecord { record throws(IntakeError) in
             guard reader.isChosen(record) else { return true }
             do throws(RowProblem) {
-                guard !reader.isRemark(record) else {
-                    try checkRemark(record)
-                    return true
-                }
-                try add(record, isPlain: isPlain)
+                if reader.isRemark(record) { try checkRemark(record) } else { try add(record) }
             } catch {
-                failure = .row(error, in: file.table)
+                throw .row(error, in: file.table)
             }
-            return failure == nil
+            return true
         }
-        if let failure { throw failure }
     }
 
     /// A row with a label and energy is either a total or has lost its time.
     private func checkRemark(_ record: TableRecord) throws(RowProblem) {
         let time = record.text(columns.read.start?.column)
         let hasEnergy = columns.read.energies.contains {
-            TableHead.isNumber(EnergyCell(record.text($0.column)).number)
+            TableHead.isAmount(record.text($0.column))
         }
         guard hasEnergy, !record.isTotal, !(time + record.text(columns.read.device)).isEmpty
         else { return }
         throw reader.problem(
-            columns.read.start?.column, record, time.isEmpty ? .noTime : WrittenTime.malformed(time)
-        )
+            columns.read.start?.column, line: record.line,
+            time.isEmpty ? .noTime : WrittenTime.malformed(time))
     }
 
-    /// - Parameter isPlain: whether the row has the energy of one site and period.
-    private mutating func add(_ record: TableRecord, isPlain: Bool) throws(RowProblem) {
+    private mutating func add(_ record: TableRecord) throws(RowProblem) {
         if let header = columns.header {
             // Some exports keep a cell without a header for the hour that autumn adds.
             let isPadded =
@@ -60,7 +55,7 @@ struct SiteFacts {
                 try record.check(columns: header.fields.count)
             }
         }
-        try addCovered(record, isPlain: isPlain)
+        try addCovered(record)
         let kinds = [FactorColumn.Kind.average, .residual].compactMap { columns.factors[$0] }
         let cells = ([columns.country] + kinds.map(\.place)).map(record.text)
         for energy in columns.read.energies
@@ -73,20 +68,20 @@ struct SiteFacts {
                 let country = try reader.told(columns.country, record, DeviceColumns.countryCode)
                 let earlier: CountryCode? = countries.updateValue(country, forKey: site)
                 if let earlier, earlier != country {
-                    throw reader.problem(columns.country, record, changed)
+                    throw reader.problem(columns.country, line: record.line, changed)
                 }
             }
             for column in kinds {
                 guard let value = try column.value(in: record, reader.decimal) else { continue }
                 let earlier = factors[column.kind, default: [:]].updateValue(value, forKey: site)
                 if let earlier, earlier != value {
-                    throw reader.problem(column.place, record, changed)
+                    throw reader.problem(column.place, line: record.line, changed)
                 }
             }
         }
     }
 
-    private mutating func addCovered(_ record: TableRecord, isPlain: Bool) throws(RowProblem) {
+    private mutating func addCovered(_ record: TableRecord) throws(RowProblem) {
         guard let column = columns.covered, !record.text(column.column).isNoValue else { return }
         let unit: EnergyUnit =
             if let own = column.unit { own } else {

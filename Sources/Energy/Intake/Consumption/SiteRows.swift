@@ -96,11 +96,10 @@ struct SiteRows {
 
     /// The lines of the first two rows that overlap. Call it after ``removeRedundant(covered:)``.
     var overlappingLines: [Int] {
-        let pair: (Entry, Entry)? = zip(entries, entries.dropFirst()).first {
-            $1.from < $0.end && $0.from < $1.end
+        for (one, next) in zip(entries, entries.dropFirst()) {
+            if next.from < one.end, one.from < next.end { return [one.line, next.line] }
         }
-        guard let pair else { return [] }
-        return [pair.0.line, pair.1.line]
+        return []
     }
 
     /// The rows in order of time and in whole watt-hours.
@@ -118,12 +117,7 @@ struct SiteRows {
                 guard let previous, previous.isCounter else { continue }
                 guard previous.energy <= energy,
                     let gain = NanoWattHours(energy.rawValue - previous.energy.rawValue)
-                else {
-                    throw problem(
-                        Phrase(
-                            "the counter is lower than in line {line}",
-                            ["line": String(previous.line)]))
-                }
+                else { throw problem(Self.fall(since: previous.line)) }
                 energy = gain
             }
             guard let start = entry.start ?? previous?.end else { throw problem(Phrase("no time")) }
@@ -146,6 +140,10 @@ struct SiteRows {
         }
         guard rows.isEmpty, let only = previous else { return rows }
         throw RowProblem(line: only.line, message: Phrase("a counter needs a second value"))
+    }
+
+    static func fall(since line: Int) -> Phrase {
+        Phrase("the counter is lower than in line {line}", ["line": String(line)])
     }
 
     /// A row that spans several others is named itself, since any one of those looks right.

@@ -17,10 +17,6 @@ enum DeviceColumns {
         return id
     }
 
-    static func country(_ text: String) throws(ValueProblem) -> String {
-        try countryCode(text).description
-    }
-
     static func countryCode(_ text: String) throws(ValueProblem) -> CountryCode {
         guard let country = Country.named(text) else {
             let near = Country.suggestions(for: text).prefix(3).map {
@@ -68,35 +64,28 @@ enum DeviceColumns {
     static func day(_ text: String, _ order: DateOrder?, in zone: Zone = .utc) throws(ValueProblem)
         -> Timestamp
     {
-        let time: WrittenTime
         do {
-            time = try WrittenTime(text)
+            return try WrittenTime(text).moment(in: zone)
         } catch {
             guard case .open(let first, let second) = LooseTime(text, order: nil)?.date else {
                 throw error
             }
-            guard let order else {
-                let days = [first, second].map { String($0.start.description.prefix(10)) }
-                throw ValueProblem(
-                    Phrase(
-                        "“{text}” can be {first} or {second}: write it in that way",
-                        ["text": text.cell, "first": days[0], "second": days[1]]))
-            }
-            time = try WrittenTime(text, order: order)
+            if let order { return try WrittenTime(text, order: order).moment(in: zone) }
+            let days = [first, second].map { LocalDay($0).description }
+            throw ValueProblem(
+                Phrase(
+                    "“{text}” can be {first} or {second}: write it in that way",
+                    ["text": text.cell, "first": days[0], "second": days[1]]))
         }
-        return try time.moment(in: zone)
     }
 
     static func grid(_ text: String) throws(ValueProblem) -> ProtoGridConnection {
         guard isStated(text) else { return .notStated }
-        do {
-            return try TypedValue.flag(text) ? .captive : .offGrid
-        } catch {
-            guard let isOnGrid = UnreadColumn.connection(ColumnName([text])) else {
-                throw ValueProblem(error.phrase(text))
-            }
-            return isOnGrid ? .captive : .offGrid
+        if let flag = try? TypedValue.flag(text) { return flag ? .captive : .offGrid }
+        guard let isOnGrid = UnreadColumn.connection(ColumnName([text])) else {
+            throw ValueProblem(TypedValue.Problem.notTrueOrFalse.phrase(text))
         }
+        return isOnGrid ? .captive : .offGrid
     }
 
     /// The code of solar energy, unless a code or a word names another fuel.
@@ -123,31 +112,22 @@ enum DeviceColumns {
 
     static func offTaker(_ text: String) throws(ValueProblem) -> ProtoOffTaker {
         guard isStated(text) else { return .notStated }
-        guard let offTaker = offTakerKeys[text.nameKey] else {
-            throw ValueProblem(
-                text, isNotAmong: offTakers.keys.sorted())
-        }
-        return offTaker
+        if let offTaker = offTakerKeys[text.nameKey] { return offTaker }
+        throw ValueProblem(text, isNotAmong: offTakers.keys.sorted())
     }
+
+    private static let sources: KeyValuePairs<String, ProtoDataSource> = [
+        "platform": .platform, "smart meter": .smartMeter, "inverter": .inverter,
+        "charge controller": .chargeController, "manual": .manual, "payment events": .paymentEvent,
+    ]
+    private static let sourceKeys: [String: ProtoDataSource] = keyed(sources)
 
     /// Where energy is told from: devices that measure nothing tell payments.
     static func source(_ text: String) throws(ValueProblem) -> ProtoDataSource {
         guard isStated(text) else { return .notStated }
-        let names: [String: ProtoDataSource] = [
-            "platform": .platform, "smartmeter": .smartMeter,
-            "inverter": .inverter, "chargecontroller": .chargeController, "manual": .manual,
-            "paymentevent": .paymentEvent, "paymentevents": .paymentEvent,
-            "payments": .paymentEvent,
-        ]
-        guard let source = names[text.nameKey] else {
-            throw ValueProblem(
-                text,
-                isNotAmong: [
-                    "platform", "smart meter", "inverter", "charge controller", "manual",
-                    "payment events",
-                ])
-        }
-        return source
+        if let source = sourceKeys[text.nameKey] { return source }
+        if ["paymentevent", "payments"].contains(text.nameKey) { return .paymentEvent }
+        throw ValueProblem(text, isNotAmong: sources.map(\.key))
     }
 
     static let kinds: [String: ProtoDeviceKind] = [
@@ -160,7 +140,7 @@ enum DeviceColumns {
         "Grid-Connected with Export": .gridWithExport,
         "Solar Lantern": .lantern, "Lantern": .lantern, "Other": .other,
     ]
-    private static let kindKeys = keyed(kinds)
+    static let kindKeys = keyed(kinds)
     private static let groundMount = "Ground Mount Solar"
 
     static func kind(_ text: String, grid: ProtoGridConnection) throws(ValueProblem)
@@ -171,11 +151,8 @@ enum DeviceColumns {
         if key == groundMount.nameKey {
             return grid == .notStated ? .notStated : grid == .offGrid ? .miniGrid : .behindTheMeter
         }
-        guard let kind = kindKeys[key] else {
-            throw ValueProblem(
-                text, isNotAmong: (kinds.keys + [groundMount]).sorted())
-        }
-        return kind
+        if let kind = kindKeys[key] { return kind }
+        throw ValueProblem(text, isNotAmong: (kinds.keys + [groundMount]).sorted())
     }
 
     private static func isStated(_ text: String) -> Bool {
@@ -202,8 +179,7 @@ enum DeviceColumns {
         return decimal.isNegative ? -value : value
     }
 
-    private static func keyed<Value>(_ table: [String: Value]) -> [String: Value] {
-        Dictionary(
-            table.map { ($0.key.nameKey, $0.value) }, uniquingKeysWith: { first, _ in first })
+    private static func keyed<T>(_ table: some Sequence<(key: String, value: T)>) -> [String: T] {
+        Dictionary(table.map { ($0.key.nameKey, $0.value) }) { first, _ in first }
     }
 }

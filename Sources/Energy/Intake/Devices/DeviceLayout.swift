@@ -1,4 +1,3 @@
-import Foundation
 import Localization
 import Primitives
 import Wire
@@ -130,9 +129,6 @@ package struct DeviceLayout: RowLayout {
             .map(\.rawValue)
     }
 
-    /// What a row says of the day on which its device began, as it is written.
-    func beginning(in record: TableRecord) -> String { text(.commissioningDate, of: record) }
-
     /// Totals and notes below the devices name none, and no place.
     package func isRemark(_ record: TableRecord) -> Bool {
         let name = text(.externalId, of: record).lowercased()
@@ -145,16 +141,11 @@ package struct DeviceLayout: RowLayout {
         func value<Value>(
             _ column: Column, _ read: (String) throws(ValueProblem) -> Value
         ) throws(RowProblem) -> Value {
-            do {
-                return try read(text(column, of: record))
-            } catch {
-                throw RowProblem(
-                    line: record.line, column: column.rawValue, message: error.message)
-            }
+            try record.value(places[column], named: column.rawValue, read)
         }
         let externalID = try value(.externalId, DeviceColumns.externalID)
         var details = ProtoDeviceDetails()
-        details.country = try value(.countryCode, DeviceColumns.country)
+        details.country = try value(.countryCode, DeviceColumns.countryCode).description
         // Who fills in no codes has solar devices.
         details.fuelCode = try value(.fuelCode, DeviceColumns.fuel)
         details.typeCode = try value(.deviceTypeCode) { text throws(ValueProblem) in
@@ -164,7 +155,6 @@ package struct DeviceLayout: RowLayout {
         if !text(.panelCapacity, of: record).isEmpty {
             details.panelWatts = try value(.panelCapacity, DeviceColumns.watts).rawValue
         }
-        let dates = dates
         details.commissioned = try value(.commissioningDate) { text throws(ValueProblem) in
             try DeviceColumns.day(text, dates)
         }.rawValue
@@ -227,7 +217,7 @@ package struct DeviceLayout: RowLayout {
             }
             return max(start, try DeviceColumns.day("\(year + 1)-01-01", nil, in: zone).rawValue)
         } catch {
-            throw RowProblem(line: record.line, column: column.rawValue, message: error.message)
+            throw record.problem(error.message, column: column.rawValue)
         }
     }
 
@@ -239,15 +229,12 @@ package struct DeviceLayout: RowLayout {
     }
 
     private func text(_ column: Column, of record: TableRecord) -> String {
-        guard let place = places[column], place < record.fields.count else { return "" }
-        return record.fields[place].trimmed
+        record.text(places[column])
     }
-}
 
-extension DateOrder {
     /// Which number is the day in a table of devices: the first date that can be read in one way
     /// only shows it for the others.
-    static func shown(inDevicesOf file: TableFile) throws(IntakeError) -> DateOrder? {
+    static func dateOrder(in file: TableFile) throws(IntakeError) -> DateOrder? {
         var records = try file.records()
         var layout: DeviceLayout?
         var (rows, isOpen) = (0, false)
@@ -258,7 +245,7 @@ extension DateOrder {
                     continue
                 }
                 rows += 1
-                if let time = LooseTime(layout.beginning(in: record), order: nil) {
+                if let time = LooseTime(layout.text(.commissioningDate, of: record), order: nil) {
                     if let order = time.shownOrder { return order }
                     if case .open = time.date { isOpen = true }
                 }

@@ -6,11 +6,6 @@ package struct ProfileField: Hashable, Sendable {
     /// The column's name as the platform spells it.
     package let name: String
     package let value: String
-
-    package init(name: String, value: String) {
-        self.name = name
-        self.value = value
-    }
 }
 
 /// A device as a file describes it, ready for registration.

@@ -105,12 +105,8 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
     }
 
     private static func isPermitted(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "a")...UInt8(ascii: "z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"),
-            UInt8(ascii: "."),
-            UInt8(ascii: " "):
-            true
+        switch Unicode.Scalar(byte) {
+        case "A"..."Z", "a"..."z", "0"..."9", "_", "-", ".", " ": true
         default: false
         }
     }

@@ -23,9 +23,7 @@ final class UnreadColumn: Sendable {
     /// The watts in the column's unit, if it is a second capacity.
     private let unitWatts: Double?
     private let place: Int
-    private let name: String
     private let isTechnology: Bool
-    private let isUnit: Bool
     private let isCountry: Bool
     /// What a "yes" in this column says, such as `Off-grid` or `Wind`.
     private let affirmed: ColumnName
@@ -37,19 +35,12 @@ final class UnreadColumn: Sendable {
         let name: ColumnName = ColumnName([text])
         isTechnology = Vocabulary.technology.matches(name)
         // A panel's country of origin is another matter.
-        let isCountry: Bool = ["country", "countryname", "pays", "pais", "land"].contains(
-            name.folded.nameKey)
-        self.isCountry = isCountry
-        guard !name.has(Self.freeText.subtracting(isTechnology || isCountry ? ColumnName.name : []))
-        else {
-            return nil
-        }
+        isCountry = ["country", "countryname", "pays", "pais", "land"].contains(name.folded.nameKey)
         self.place = place
-        self.name = text
-        isUnit = name.has(ColumnName.unit)
         affirmed = name
-        let unit: String = name.terms.filter { !Self.sizes.contains($0) }.joined()
-        unitWatts = Self.wattsByUnit[unit]
+        unitWatts = Self.wattsByUnit[name.terms.filter { !Self.sizes.contains($0) }.joined()]
+        let allowed: Set<String> = isTechnology || isCountry ? ColumnName.name : []
+        guard !name.has(Self.freeText.subtracting(allowed)) else { return nil }
     }
 
     /// What a cell says about its device.
@@ -95,6 +86,7 @@ final class UnreadColumn: Sendable {
         let label: ColumnName = ColumnName([cell])
         guard isTechnology || label.terms.count <= 3 else { return nil }
         if Self.isOtherSource(label) { return .otherSource }
+        let isUnit: Bool = affirmed.has(ColumnName.unit)
         if isUnit, ["w", "wp", "mw", "mwp"].contains(cell.nameKey) { return .otherUnit }
         return Self.connection(label).map { .connection(isOnGrid: $0) }
     }
@@ -106,11 +98,11 @@ final class UnreadColumn: Sendable {
         let cell: String = record.text(place)
         guard let statement = statement(in: cell) else { return nil }
         let arguments: KeyValuePairs<String, any PhraseArgument> = [
-            "column": name.cell, "text": cell.cell,
+            "column": affirmed.text.cell, "text": cell.cell,
         ]
         switch statement {
         case .otherSource where isTechnology && !ColumnName([cell]).isSolar:
-            throw RowProblem(line: record.line, column: name, message: DeviceColumns.notSolar(cell))
+            throw record.problem(DeviceColumns.notSolar(cell), column: affirmed.text)
         case .otherSource:
             return Phrase(
                 "The column “{column}” says “{text}”, but only solar electricity earns D-RECs.",

@@ -1,6 +1,4 @@
-import Foundation
 import Localization
-import Primitives
 
 /// Sunlight by place and day: a table `latitude,longitude,date,wh_per_m2`, or an export of NASA
 /// POWER or PVGIS.
@@ -16,14 +14,6 @@ package struct IrradianceFile: Sendable {
         }
     }
 
-    /// One row's sunlight. An hour belongs to the solar day that it lies in.
-    struct Value {
-        let place: Place
-        let day: Int
-        let hours: Int
-        let wattHours: Double
-    }
-
     private static let rowLimit: Int = 5_000_000
     /// No day has more, even above the air. Beyond it the unit is wrong.
     private static let mostWattHours: Double = 14_000
@@ -35,26 +25,23 @@ package struct IrradianceFile: Sendable {
     package init(_ file: TableFile) throws {
         var sums: [Place: [Int: (hours: Int, wattHours: Double)]] = [:]
         var layout: IrradianceLayout = IrradianceLayout(dates: try Self.dateOrder(in: file))
-        try Self.forEachRecord(of: file) { record in
+        try Self.forEachRecord(of: file) { record throws(ValueProblem) in
             guard let value = try layout.value(in: record) else { return }
-            let old: (hours: Int, wattHours: Double) = sums[value.place]?[value.day] ?? (0, 0)
-            guard old.hours + value.hours <= 24 else {
-                throw RowProblem(
-                    line: record.line, message: Phrase("This place and time appear twice."))
+            var sum: (hours: Int, wattHours: Double) = sums[value.place]?[value.day] ?? (0, 0)
+            sum.hours += value.hours
+            sum.wattHours += value.wattHours
+            guard sum.hours <= 24 else {
+                throw ValueProblem(Phrase("This place and time appear twice."))
             }
-            guard old.wattHours + value.wattHours <= Self.mostWattHours else {
-                throw RowProblem(
-                    line: record.line, message: Phrase("No day has so much sun. Check the unit."))
+            guard sum.wattHours <= Self.mostWattHours else {
+                throw ValueProblem(Phrase("No day has so much sun. Check the unit."))
             }
-            sums[value.place, default: [:]][value.day] = (
-                old.hours + value.hours, old.wattHours + value.wattHours
-            )
+            sums[value.place, default: [:]][value.day] = sum
         }
         days = sums.mapValues { $0.filter { $1.hours == 24 }.mapValues { $0.wattHours / 1_000 } }
         guard days.values.contains(where: { $0.values.contains { $0 >= 0.1 } }) else {
-            throw IntakeError.unsuitable(
-                path: file.name,
-                reason: Phrase(
+            throw file.unsuitable(
+                Phrase(
                     """
                     No whole day of sunlight was found. Use the columns latitude, longitude, date \
                     and wh_per_m2, or a daily or hourly CSV file of NASA POWER or PVGIS.
@@ -66,28 +53,22 @@ package struct IrradianceFile: Sendable {
         var survey: DateSurvey = DateSurvey()
         var column: Int?
         try forEachRecord(of: file) { record in
-            guard let column else {
-                column = record.fields.firstIndex { $0.nameKey == "date" }
-                return
-            }
-            if column < record.fields.count { survey.add(record.fields[column].trimmed) }
+            survey.add(record.text(column))
+            if column == nil { column = record.fields.firstIndex { $0.nameKey == "date" } }
         }
         return try survey.order(unless: nil)
     }
 
-    private static func forEachRecord(of file: TableFile, _ body: (TableRecord) throws -> Void)
-        throws
-    {
+    private static func forEachRecord(
+        of file: TableFile, _ body: (TableRecord) throws(ValueProblem) -> Void
+    ) throws {
         var records: TableRecords = try file.records()
         while let found = try records.next() {
             for result in found {
                 let record: TableRecord = try result.get()
-                guard record.line <= rowLimit else {
-                    throw IntakeError.unsuitable(
-                        path: file.name,
-                        reason: Phrase("This file has over {limit} rows.", ["limit": rowLimit]))
-                }
-                if !record.isEmpty { try body(record) }
+                try file.check(rows: record.line, limit: rowLimit)
+                guard !record.isEmpty else { continue }
+                do { try body(record) } catch { throw record.problem(error.message) }
             }
         }
     }

@@ -1,9 +1,18 @@
 import Foundation
 import Localization
-import Primitives
 
 /// Reads an irradiance file line by line. Exports state their place and unit above the header.
 struct IrradianceLayout {
+    typealias Place = IrradianceFile.Place
+
+    /// One row's sunlight. An hour belongs to the solar day that it lies in.
+    struct Value {
+        let place: Place
+        let day: Int
+        let hours: Int
+        let wattHours: Double
+    }
+
     private enum Source {
         case table, power, pvgis
     }
@@ -14,6 +23,8 @@ struct IrradianceLayout {
     private let dates: DateOrder?
     private var source: Source?
     private var columns: [String: Int] = [:]
+    /// Of the current line.
+    private var cells: [String] = []
     private var latitude: String?
     private var longitude: String?
     /// Of NASA POWER, whose unit and clock depend on the options of the download.
@@ -24,40 +35,32 @@ struct IrradianceLayout {
     init(dates: DateOrder?) { self.dates = dates }
 
     /// Nil for a line of text, and for a missing value.
-    mutating func value(in record: TableRecord) throws(RowProblem) -> IrradianceFile.Value? {
+    mutating func value(in record: TableRecord) throws(ValueProblem) -> Value? {
         // The lines above an export's header can make its separator look like another.
         let line: String = record.fields.joined(separator: ",")
-        let cells: [String] = (source == .table ? record.fields : line.components(separatedBy: ","))
+        cells = (source == .table ? record.fields : line.components(separatedBy: ","))
             .map(\.trimmed)
-        guard let source else {
-            if cells.contains(where: ["time(UTC)", "JAN"].contains) || line.contains("H(h)_m") {
-                throw RowProblem(
-                    line: record.line,
-                    message: Phrase(
-                        "Months and typical years do not show the weather of real days."))
-            }
-            if let slope = line.firstMatch(of: /^Slope:\s*([0-9.]+|-)/)?.1, Double(slope) != 0 {
-                throw RowProblem(
-                    line: record.line,
-                    message: Phrase(
-                        "The slope is {slope} degrees. Download the file with a slope of 0.",
-                        ["slope": String(slope).cell]))
-            }
-            readHead(line, cells)
+        switch source {
+        case .table: return try tableValue()
+        case .power: return try powerValue()
+        case .pvgis: return try pvgisValue()
+        case nil:
+            try readHead(line)
             return nil
-        }
-        do throws(ValueProblem) {
-            return switch source {
-            case .table: try tableValue(cells)
-            case .power: try powerValue(cells)
-            case .pvgis: try pvgisValue(cells)
-            }
-        } catch {
-            throw RowProblem(line: record.line, message: error.message)
         }
     }
 
-    private mutating func readHead(_ line: String, _ cells: [String]) {
+    private mutating func readHead(_ line: String) throws(ValueProblem) {
+        if cells.contains(where: ["time(UTC)", "JAN"].contains) || line.contains("H(h)_m") {
+            throw ValueProblem(
+                Phrase("Months and typical years do not show the weather of real days."))
+        }
+        if let slope = line.firstMatch(of: /^Slope:\s*([0-9.]+|-)/)?.1, Double(slope) != 0 {
+            throw ValueProblem(
+                Phrase(
+                    "The slope is {slope} degrees. Download the file with a slope of 0.",
+                    ["slope": String(slope).cell]))
+        }
         let text: String = line.lowercased()
         if let match = text.firstMatch(of: /latitude[^\d-]*(-?[\d.]+)/) {
             latitude = String(match.1)
@@ -85,65 +88,67 @@ struct IrradianceLayout {
 
     private func has(_ column: String) -> Bool { columns[column.nameKey] != nil }
 
-    private func cell(_ column: String, _ cells: [String]) -> String? {
+    private func cell(_ column: String) -> String? {
         columns[column.nameKey].map { $0 < cells.count ? cells[$0] : "" }
     }
 
     // MARK: Rows
 
-    private func tableValue(_ cells: [String]) throws(ValueProblem) -> IrradianceFile.Value? {
-        guard let energy = cell("wh_per_m2", cells), !energy.isEmpty else { return nil }
-        let date: WrittenTime = try WrittenTime(cell("date", cells) ?? "", order: dates)
-        let wattHours: Double = try Self.typed(energy, within: 0...1e9)
-        let place: IrradianceFile.Place = try Self.place(
-            cell("latitude", cells), cell("longitude", cells))
-        return IrradianceFile.Value(
-            place: place, day: date.dayNumber, hours: 24, wattHours: wattHours)
+    private func tableValue() throws(ValueProblem) -> Value? {
+        guard let energy = cell("wh_per_m2"), !energy.isEmpty else { return nil }
+        let date: WrittenTime = try WrittenTime(cell("date") ?? "", order: dates)
+        // A person or a spreadsheet may have written this number.
+        guard let thousandths = try DecimalText(energy).rounded(places: 3),
+            Double(thousandths) <= 1e12
+        else { throw ValueProblem(TypedValue.Problem.notANumber.phrase(energy)) }
+        // Degrees have no thousands, so any comma is a decimal one.
+        let place: Place = try Self.place(
+            cell("latitude")?.replacing(",", with: "."),
+            cell("longitude")?.replacing(",", with: "."))
+        return Value(
+            place: place, day: date.dayNumber, hours: 24, wattHours: Double(thousandths) / 1e3)
     }
 
-    private func powerValue(_ cells: [String]) throws(ValueProblem) -> IrradianceFile.Value? {
-        let energy: Double = try Self.exported(cell(Self.powerColumn, cells))
+    private func powerValue() throws(ValueProblem) -> Value? {
+        let energy: Double = try Self.exported(cell(Self.powerColumn))
         // -999 marks a missing value.
         guard energy >= 0, let wattHoursPerUnit else { return nil }
-        let place: IrradianceFile.Place = try Self.exportedPlace(
-            cell("LAT", cells) ?? latitude, cell("LON", cells) ?? longitude)
-        var day: Int = try Self.day(
-            cell("YEAR", cells), cell("MO", cells) ?? "1", cell("DY", cells) ?? "1")
-        if !has("DY") { day += Int(try Self.exported(cell("DOY", cells), within: 1...366)) - 1 }
-        guard let hour = cell("HR", cells) else {
+        let place: Place = try Self.place(cell("LAT") ?? latitude, cell("LON") ?? longitude)
+        var day: Int = try Self.day(cell("YEAR"), cell("MO") ?? "1", cell("DY") ?? "1")
+        if !has("DY") { day += Int(try Self.exported(cell("DOY"), within: 1...366)) - 1 }
+        guard let hour = cell("HR") else {
             guard !isUTC || abs(place.longitude) <= 100 else {
                 throw ValueProblem(
                     Phrase("Days in UTC divide the daylight here. Download local solar time."))
             }
-            return IrradianceFile.Value(
+            return Value(
                 place: place, day: day, hours: 24,
                 wattHours: energy * wattHoursPerUnit * (isMeanPower ? 24 : 1))
         }
         if isUTC {
             day += Self.daysAhead(atHour: try Self.exported(hour, within: 0...23), of: place)
         }
-        return IrradianceFile.Value(
-            place: place, day: day, hours: 1, wattHours: energy * wattHoursPerUnit)
+        return Value(place: place, day: day, hours: 1, wattHours: energy * wattHoursPerUnit)
     }
 
     /// Times are UTC, such as `20200101:0011`, and values are W/m². A legend follows the rows.
-    private func pvgisValue(_ cells: [String]) throws(ValueProblem) -> IrradianceFile.Value? {
-        guard let time = cell("time", cells)?.wholeMatch(of: /(\d{4})(\d\d)(\d\d):(\d\d)\d\d/)
+    private func pvgisValue() throws(ValueProblem) -> Value? {
+        guard let time = cell("time")?.wholeMatch(of: /(\d{4})(\d\d)(\d\d):(\d\d)\d\d/)
         else { return nil }
         var watts: Double = 0
         for column in has("G(i)") ? ["G(i)"] : ["Gb(i)", "Gd(i)", "Gr(i)"] {
-            watts += max(try Self.exported(cell(column, cells)), 0)
+            watts += max(try Self.exported(cell(column)), 0)
         }
-        let place: IrradianceFile.Place = try Self.exportedPlace(latitude, longitude)
+        let place: Place = try Self.place(latitude, longitude)
         let day: Int =
             try Self.day(String(time.1), String(time.2), String(time.3))
             + Self.daysAhead(atHour: Self.exported(String(time.4), within: 0...23), of: place)
-        return IrradianceFile.Value(place: place, day: day, hours: 1, wattHours: watts)
+        return Value(place: place, day: day, hours: 1, wattHours: watts)
     }
 
     // MARK: Values
 
-    private static func daysAhead(atHour hour: Double, of place: IrradianceFile.Place) -> Int {
+    private static func daysAhead(atHour hour: Double, of place: Place) -> Int {
         Int(((hour + 0.5 + place.longitude / 15) / 24).rounded(.down))
     }
 
@@ -155,32 +160,15 @@ struct IrradianceLayout {
     }
 
     private static func place(_ latitude: String?, _ longitude: String?) throws(ValueProblem)
-        -> IrradianceFile.Place
-    {
-        // Degrees have no thousands, so any comma is a decimal one.
-        try exportedPlace(latitude?.replacing(",", with: "."), longitude?.replacing(",", with: "."))
-    }
-
-    private static func exportedPlace(_ latitude: String?, _ longitude: String?)
-        throws(ValueProblem) -> IrradianceFile.Place
+        -> Place
     {
         guard latitude != nil, longitude != nil else {
             throw ValueProblem(
                 Phrase("The file does not state its place. Keep the lines above its header."))
         }
-        return IrradianceFile.Place(
+        return Place(
             latitude: try exported(latitude, within: -90...90),
             longitude: try exported(longitude, within: -180...180))
-    }
-
-    /// A number that a person or a spreadsheet may have written.
-    private static func typed(_ text: String, within range: ClosedRange<Double>)
-        throws(ValueProblem) -> Double
-    {
-        guard let thousandths = try DecimalText(text).rounded(places: 3),
-            range.contains(Double(thousandths) / 1_000)
-        else { throw ValueProblem(TypedValue.Problem.notANumber.phrase(text)) }
-        return Double(thousandths) / 1_000
     }
 
     /// A number with a decimal point.

@@ -46,11 +46,8 @@ package struct PlatformFields: Sendable {
     /// False if the field is missing. PostgreSQL writes `t` and `f`.
     package func flag(_ name: String) throws(RowProblem) -> Bool {
         let text: String = cells[name] ?? ""
-        do {
-            return try ["t": true, "f": false][text] ?? TypedValue.flag(text)
-        } catch {
-            throw problem(name, "\(TypedValue.Problem.notTrueOrFalse.phrase(text))")
-        }
+        if let flag = try? ["t": true, "f": false][text] ?? TypedValue.flag(text) { return flag }
+        throw problem(name, "\(TypedValue.Problem.notTrueOrFalse.phrase(text))")
     }
 
     package func country(_ name: String) throws(RowProblem) -> CountryCode {
@@ -77,12 +74,8 @@ package struct PlatformFields: Sendable {
 
     package func kind() throws(RowProblem) -> ProtoReadKind {
         try value("type") { text throws(ValueProblem) in
-            switch text.lowercased() {
-            case "history": .history
-            case "delta": .delta
-            case "aggregate": .aggregate
-            default: throw ValueProblem(text, isNotAmong: ["History", "Delta", "Aggregate"])
-            }
+            if let kind = try? RowReader.kind(text) { return kind }
+            throw ValueProblem(text, isNotAmong: ["History", "Delta", "Aggregate"])
         }
     }
 

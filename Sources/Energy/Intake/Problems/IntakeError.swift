@@ -34,16 +34,12 @@ package enum IntakeError: Error, Hashable, Sendable {
         .invalidOption(choice, reason: ValueProblem(text, isNotAmong: allowed).message)
     }
 
-    /// The caller's next step.
-    package enum Disposition: String, Sendable {
-        /// The file may be readable later.
-        case retry
-        /// The submitter must mend the file or the options.
-        case refuse
-    }
-
-    package var disposition: Disposition {
-        if case .unreadable = self { .retry } else { .refuse }
+    /// The column has a unit that is not read.
+    static func otherUnit(_ unit: String, column: String) -> IntakeError {
+        .ask(
+            Phrase(
+                "“{column}” is in {unit}, which is not read. Export the energy in Wh or kWh.",
+                ["column": column.cell, "unit": unit.cell]), remedy: .choose([]))
     }
 
     /// Whether an option, and nothing else, makes the file one that can be read.

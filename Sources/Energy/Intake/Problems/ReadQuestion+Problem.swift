@@ -5,45 +5,44 @@ extension ReadQuestion {
     package var problem: ImportProblem {
         switch self {
         case .column(let uses, let suggestion): Self.energy(uses, suggestion)
-        case .notEnergy(let use): Self.notEnergy(use)
-        case .noSuchColumn(let name, let count): Self.noColumn(name, count)
+        case .notEnergy(let use):
+            ImportProblem(
+                Phrase(
+                    "“{column}” cannot be recorded ({meaning}).",
+                    ["column": use.name.cell, "meaning": use.meaning.label]), remedy: .choose([]))
+        case .noSuchColumn(let name, let count):
+            ImportProblem(
+                Phrase(
+                    """
+                    The file has no header, so it has no column “{name}”. Choose a number from 1 \
+                    to {last}.
+                    """,
+                    ["name": name.cell, "last": count]),
+                remedy: .choose([ReadAnswer(.column, among: (0..<count).map { String($0 + 1) })]))
         case .contradiction(let line, let text, let meaning, let labels):
             Self.contradicted(line, text, meaning, labels)
         case .energyAtNight(let column, let device): Self.night(column, device)
-        case .netEnergy(let column): Self.net(column)
+        case .netEnergy(let column):
+            ImportProblem(
+                Phrase(
+                    """
+                    “{column}” has both positive and negative energy, like a meter at the grid \
+                    connection.
+                    """,
+                    ["column": column.cell]), Self.exportGeneration, remedy: .choose([]))
         case .severalSeries(let column, let texts): Self.series(column, texts)
         case .repeatedTimes(let line, let earlier): Self.repeated(line, earlier)
         case .counterOrEnergy: Self.rising
-        case .paymentStatus(let column, let texts): Self.status(column, texts)
+        case .paymentStatus(let column, let texts):
+            ImportProblem(
+                Self.contents(column, texts), Phrase("Say which payments succeeded."),
+                remedy: .choose([Self.rows(column, texts, likely: nil)]))
         case .unitMissing(let column):
             ImportProblem(
                 Phrase("The file does not say the unit of “{column}”.", ["column": column.cell]),
                 remedy: .set(.unit, to: "kWh", "Wh"))
-        case .otherUnit(let unit, let column): Self.unread(unit, column)
-        case .unitDiffers(let stated, let specified): Self.units(stated, specified)
         case .startOrEnd(let column): Self.bills(column)
-        case .sheet(let names, let likely): Self.sheets(names, likely)
-        case .decimalMark(let example):
-            ImportProblem(
-                Phrase(
-                    "“{text}” is ambiguous: specify the decimal mark.", ["text": example.cell]),
-                remedy: .set(.decimal, to: "comma", "point"))
-        case .dateOrder(let example):
-            ImportProblem(
-                Phrase("“{text}” can have the day or the month first.", ["text": example.cell]),
-                remedy: .set(.dates, to: "dmy", "mdy"))
-        case .severalDevices(let column, let names): Self.devices(column, names)
-        case .unsortedCounter:
-            ImportProblem(
-                Phrase("A counter with this many rows must start with the oldest. Sort the file."))
-        case .intervalTooLong(let specified, let found):
-            ImportProblem(
-                Phrase(
-                    "The rows are {found} s apart, not {specified} s.",
-                    ["found": found, "specified": specified]),
-                remedy: .set(.interval, to: String(found)))
         case .worded(let problem): problem
-        case .unevenRows: Self.uneven
         case .timeMissing:
             ImportProblem(
                 Phrase("Choose the column that has the time of each reading."), remedy: .choose([]))
@@ -60,15 +59,6 @@ extension ReadQuestion {
     private static let rising = ImportProblem(
         Phrase("The values only rise: say whether they are a counter or the energy of each row."),
         remedy: .set(.kind, to: "aggregate", "history"))
-
-    private static let uneven = ImportProblem(
-        Phrase(
-            """
-            The rows are not evenly spaced. Specify the seconds that each one covers, or that the \
-            values are a counter.
-            """
-        ),
-        remedy: .choose([ReadAnswer(.interval, "900"), ReadAnswer(.kind, "aggregate")]))
 
     private static func energy(_ uses: [ColumnUse], _ suggestion: [String]) -> ImportProblem {
         // A long list is abridged, so it starts with the columns that matter.
@@ -111,20 +101,6 @@ extension ReadQuestion {
             Phrase("Choose a column only if it was misjudged."), remedy: remedy)
     }
 
-    private static func unread(_ unit: String, _ column: String) -> ImportProblem {
-        ImportProblem(
-            Phrase(
-                "“{column}” is in {unit}, which is not read. Export the energy in Wh or kWh.",
-                ["column": column.cell, "unit": unit.cell]), remedy: .choose([]))
-    }
-
-    private static func units(_ stated: String, _ specified: String) -> ImportProblem {
-        ImportProblem(
-            Phrase(
-                "The file's unit is {stated}, not {specified}. If the file is wrong, correct it.",
-                ["stated": stated, "specified": specified]), remedy: .set(.unit, to: ""))
-    }
-
     private static func bills(_ column: String) -> ImportProblem {
         let isBill = ColumnName([column]).isBillDate
         return ImportProblem(
@@ -134,34 +110,6 @@ extension ReadQuestion {
                 starts it.
                 """, ["column": column.cell]),
             remedy: isBill ? .set(.timestamp, to: "end") : .set(.timestamp, to: "end", "start"))
-    }
-
-    private static func sheets(_ names: [String], _ likely: String?) -> ImportProblem {
-        let list = PhraseValue.quoted(names)
-        return ImportProblem(
-            names.count > 1
-                ? Phrase("Several sheets have dated values: {sheets}.", ["sheets": list])
-                : Phrase("The name of the sheet {sheet} suggests other values.", ["sheet": list]),
-            Phrase("Choose a sheet only if it has the measured electricity that you mean."),
-            remedy: .choose([ReadAnswer(.sheet, likely, among: names)]))
-    }
-
-    private static func notEnergy(_ use: ColumnUse) -> ImportProblem {
-        ImportProblem(
-            Phrase(
-                "“{column}” cannot be recorded ({meaning}).",
-                ["column": use.name.cell, "meaning": use.meaning.label]), remedy: .choose([]))
-    }
-
-    private static func noColumn(_ name: String, _ count: Int) -> ImportProblem {
-        ImportProblem(
-            Phrase(
-                """
-                The file has no header, so it has no column “{name}”. Choose a number from 1 to \
-                {last}.
-                """,
-                ["name": name.cell, "last": count]),
-            remedy: .choose([ReadAnswer(.column, among: (0..<count).map { String($0 + 1) })]))
     }
 
     private static func contradicted(
@@ -194,16 +142,6 @@ extension ReadQuestion {
             remedy: .set(.column))
     }
 
-    private static func net(_ column: String) -> ImportProblem {
-        ImportProblem(
-            Phrase(
-                """
-                “{column}” has both positive and negative energy, like a meter at the grid \
-                connection.
-                """,
-                ["column": column.cell]), exportGeneration, remedy: .choose([]))
-    }
-
     private static func repeated(_ line: Int, _ earlier: Int) -> ImportProblem {
         ImportProblem(
             Phrase(
@@ -223,13 +161,8 @@ extension ReadQuestion {
             ))
     }
 
-    private static func status(_ column: String, _ texts: [String]) -> ImportProblem {
-        ImportProblem(
-            contents(column, texts), Phrase("Say which payments succeeded."),
-            remedy: .choose([rows(column, texts, likely: nil)]))
-    }
-
-    private static func devices(_ column: String, _ names: [String]) -> ImportProblem {
+    /// The user named one device, and the file's column has several.
+    static func devices(_ column: String, _ names: [String]) -> ImportProblem {
         let meanings = names.map { ($0, ColumnName([$0]).meaningOfLabel) }
         let likely = meanings.first { $0.1 == .generation } ?? meanings.first { $0.1 == nil }
         return ImportProblem(

@@ -21,24 +21,8 @@ package enum ReadQuestion: Hashable, Sendable {
     /// A column of payments has states that are not known to mean success or failure.
     case paymentStatus(column: String, texts: [String])
     case unitMissing(column: String)
-    /// The column has a unit that is not read.
-    case otherUnit(String, column: String)
-    case unitDiffers(stated: String, specified: String)
     /// Dates about a month apart can start their periods, or end them as those of bills do.
     case startOrEnd(column: String)
-    /// Several sheets have dated values, or the name of the only one is doubtful.
-    case sheet(among: [String], likely: String?)
-    /// A number such as `1,234` can have thousands or a fraction.
-    case decimalMark(example: String)
-    /// A date such as `06/01/2025` can have the day or the month first.
-    case dateOrder(example: String)
-    /// The user named one device, and the file's column has several.
-    case severalDevices(column: String, names: [String])
-    /// A counter has too many rows to sort in memory.
-    case unsortedCounter
-    /// The rows are closer together than the interval that the user specified, in seconds.
-    case intervalTooLong(specified: UInt64, found: Int)
-    case unevenRows
     /// The user's column mapping leaves no column for the time.
     case timeMissing
     /// The user's column mapping gives two columns a role that only one can have.

@@ -11,7 +11,7 @@ struct AddedRows {
 
     private let reader: RowReader
     private var sums: [RowReader.Key: Sum] = [:]
-    private var problems: [Int: RowProblem] = [:]
+    private var problems: RowReader.Prepared = [:]
     private(set) var count = 0
 
     init(_ reader: RowReader) { self.reader = reader }
@@ -33,15 +33,14 @@ struct AddedRows {
                     continue
                 }
                 guard sum.labels.insert(label).inserted else {
-                    throw RowProblem(
-                        line: record.line, message: Phrase("an earlier row has the same time"))
+                    throw record.problem(Phrase("an earlier row has the same time"))
                 }
-                try sum.value.add(value, line: record.line)
+                try sum.value.add(value)
                 sum.lines.append(record.line)
                 sums[key] = sum
             }
         } catch {
-            problems[record.line] = error
+            problems[record.line] = .failure(error)
         }
     }
 
@@ -58,7 +57,6 @@ struct AddedRows {
             outcomes[line] = .success(((try? outcomes[line]?.get()) ?? []) + [.value(sum.value)])
             lines[line] = sum.lines
         }
-        for (line, problem) in problems { outcomes[line] = .failure(problem) }
-        return (outcomes, lines)
+        return (outcomes.merging(problems) { _, problem in problem }, lines)
     }
 }

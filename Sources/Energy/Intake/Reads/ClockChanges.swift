@@ -94,14 +94,19 @@ extension Zone {
 
     /// The moments at which the clocks show a time, ascending: none, one or two.
     func moments(at wall: Int) -> [Int] {
-        boundaries(at: wall).filter { $0 + offset(at: $0) == wall }
+        candidates(at: wall).filter { $0 + offset(at: $0) == wall }
     }
 
     /// The same, and the moment of a change if the clocks reach that time just then.
     func boundaries(at wall: Int) -> [Int] {
-        let candidates: Set<Int> = Set([-86_400, 86_400].map { wall - offset(at: wall + $0) })
-        return candidates.filter { [offset(at: $0), offset(at: $0 - 1)].contains(wall - $0) }
-            .sorted()
+        candidates(at: wall).filter { [offset(at: $0), offset(at: $0 - 1)].contains(wall - $0) }
+    }
+
+    /// No zone is further than a day from UTC or changes twice in two days, so the offset that
+    /// holds at a time is the one before or the one after.
+    func candidates(at wall: Int) -> [Int] {
+        let both: [Int] = [-86_400, 86_400].map { wall - offset(at: wall + $0) }
+        return both[0] == both[1] ? [both[0]] : both.sorted()
     }
 
     /// The length of a day, which has 23 or 25 hours when the clocks change.

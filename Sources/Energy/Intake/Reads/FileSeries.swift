@@ -1,5 +1,4 @@
 import OrderedCollections
-import Primitives
 
 /// What a file has of each of its devices.
 ///
@@ -86,11 +85,8 @@ package struct FileSeries: Sendable {
             if isNew { surveys.append(SeriesSurvey()) }
             return surveys[position].add(row)
         }
-        if isNew {
-            chains.append(log.append(row, to: nil))
-        } else {
-            chains[place] = log.append(row, to: chains[place])
-        }
+        let chain: RowLog.Chain = log.append(row, to: isNew ? nil : chains[place])
+        if isNew { chains.append(chain) } else { chains[place] = chain }
     }
 
     /// Call it after the last row.
@@ -107,17 +103,14 @@ package struct FileSeries: Sendable {
             if let likeness = survey.likeness { likenesses.append((likeness, position)) }
             isUnordered = isUnordered || survey.isUnordered
         }
-        likenesses.sort { $0.likeness < $1.likeness }
-        var shared: [Int: SeriesSurvey.Likeness] = [:]
+        likenesses.sort {
+            $0.likeness == $1.likeness
+                ? devices[$0.position] < devices[$1.position] : $0.likeness < $1.likeness
+        }
         for (one, next) in zip(likenesses, likenesses.dropFirst())
         where one.likeness == next.likeness {
-            (shared[one.position], shared[next.position]) = (one.likeness, one.likeness)
-        }
-        guard !shared.isEmpty else { return }
-        var first: [SeriesSurvey.Likeness: ExternalID] = [:]
-        let alike = shared.map { (devices[$0.key], $0.value) }
-        for (id, likeness) in alike.sorted(by: { $0.0 < $1.0 }) {
-            if let other = first[likeness] { doubles[id] = other } else { first[likeness] = id }
+            let earlier: ExternalID = devices[one.position]
+            doubles[devices[next.position]] = doubles[earlier, default: earlier]
         }
     }
 }

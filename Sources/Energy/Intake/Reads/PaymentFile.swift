@@ -51,16 +51,13 @@ package struct PaymentFile: Sendable {
         let plain = RowReader(columns: columns, options: options, decimal: .plain, prepared: [:])
         reader = plain
         let chosen = rows.filter { plain.isChosen($0) && !plain.isRemark($0) }
-        let status = try PaymentStatus(chosen, plain)
+        let arrived: [TableRecord] = try PaymentStatus.arrived(chosen, plain)
         var dates = DateSurvey()
         for row in rows { dates.add(reader.text(time, row)) }
         reader.order = try dates.order(unless: options.dateOrder)
         let days = PaymentFile.dayNames.compactMap { names.firstIndex(of: $0) }.first
-        for row in chosen {
-            guard !status.isFailure(row, plain) else {
-                failedRows += 1
-                continue
-            }
+        failedRows = chosen.count - arrived.count
+        for row in arrived {
             do {
                 payments.append(try payment(row, time: time, days: days))
                 if payments.last?.namesDays == false { assumedRows += 1 }
@@ -75,22 +72,19 @@ package struct PaymentFile: Sendable {
     private static func rows(
         of table: TableFile
     ) throws(IntakeError) -> (header: TableRecord, rows: [TableRecord])? {
-        var (header, rows): (TableRecord?, [TableRecord]) = (nil, [])
-        var records = try table.records()
-        while let batch = try records.next() {
-            for case .success(let record) in batch where !record.isEmpty {
-                rows.append(record)
-                guard header == nil else { continue }
-                if record.fields.contains(where: { $0.nameKey == "paidat" }) {
-                    (header, rows) = (record, [])
-                }
-                if rows.count >= 20 { return nil }
+        var header: TableRecord?
+        var rows: [TableRecord] = []
+        try table.forEachRecord(below: 0) { record in
+            rows.append(record)
+            if header == nil, record.fields.contains(where: { $0.nameKey == "paidat" }) {
+                header = record
+                rows = []
             }
-            guard rows.count <= rowLimit else {
-                throw .unsuitable(
-                    path: table.name,
-                    reason: Phrase("This file has over a million payments: split it by devices."))
-            }
+            return header == nil ? rows.count < 20 : rows.count <= rowLimit
+        }
+        guard rows.count <= rowLimit else {
+            throw table.unsuitable(
+                Phrase("This file has over a million payments: split it by devices."))
         }
         return header.map { ($0, rows) }
     }
@@ -114,14 +108,13 @@ package struct PaymentFile: Sendable {
         return Payment(
             line: row.line, device: device, start: start,
             end: Timestamp(start.rawValue + count * Timestamp.secondsPerDay),
-            namesDays: days.map { !reader.text($0, row).isEmpty } ?? false)
+            namesDays: !reader.text(days, row).isEmpty)
     }
 
     private mutating func endWithTheNext() {
         var kept: [Payment] = []
-        for payment in payments.sorted(by: {
-            ($0.device, $0.start, $0.line) < ($1.device, $1.start, $1.line)
-        }) {
+        payments.sort { ($0.device, $0.start, $0.line) < ($1.device, $1.start, $1.line) }
+        for payment in payments {
             if let last = kept.last, last.device == payment.device {
                 guard last.start < payment.start else {
                     refuse(
@@ -149,7 +142,7 @@ package struct PaymentFile: Sendable {
     package mutating func derive(_ energy: WattHours?, from payment: Payment) {
         let value = energy.map {
             RowReader.Value(
-                device: payment.device, start: WrittenTime(payment.start),
+                line: payment.line, device: payment.device, start: WrittenTime(payment.start),
                 end: WrittenTime(payment.end), energy: NanoWattHours($0),
                 kind: reader.options.kind, zone: .utc)
         }

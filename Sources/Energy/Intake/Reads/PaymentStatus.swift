@@ -1,5 +1,5 @@
 /// The column that says whether a payment arrived. Providers also list failed and reversed ones.
-struct PaymentStatus {
+enum PaymentStatus {
     private static let names: Set = ["status", "state", "result", "statut", "estado", "outcome"]
     private static let successes: Set = [
         "success", "successful", "succeeded", "paid", "complete", "completed", "confirmed", "ok",
@@ -10,15 +10,15 @@ struct PaymentStatus {
         "declined", "rejected", "pending", "expired", "error", "void", "voided", "unpaid",
     ]
 
-    /// The columns of status that the row filter does not settle.
-    private let places: [Int]
-
+    /// The rows without a failure in any column of status that the row filter does not settle.
+    ///
     /// - Throws: a question if a row has a status that is neither a success nor a failure.
-    init(_ rows: [TableRecord], _ reader: RowReader) throws(IntakeError) {
+    static func arrived(_ rows: [TableRecord], _ reader: RowReader) throws(IntakeError)
+        -> [TableRecord]
+    {
         let columns = reader.columns
-        places = columns.names.indices.filter { place in
-            ColumnName([columns.names[place]]).has(PaymentStatus.names)
-                && !columns.conditions.contains { $0.column == place }
+        let places: [Int] = columns.names.indices.filter {
+            ColumnName([columns.names[$0]]).has(names) && !columns.isFiltered($0)
         }
         for place in places {
             let texts = Set(rows.map { reader.text(place, $0) })
@@ -26,9 +26,8 @@ struct PaymentStatus {
             guard !texts.allSatisfy({ known.contains($0.nameKey) }) else { continue }
             throw .question(.paymentStatus(column: columns.names[place], texts: texts.sorted()))
         }
-    }
-
-    func isFailure(_ row: TableRecord, _ reader: RowReader) -> Bool {
-        places.contains { PaymentStatus.failures.contains(reader.text($0, row).nameKey) }
+        return rows.filter { row in
+            !places.contains { failures.contains(reader.text($0, row).nameKey) }
+        }
     }
 }

@@ -4,7 +4,7 @@ import Wire
 /// Tells counters from the energy of each row.
 extension ReadFile {
     mutating func findKind(_ options: ReadOptions) throws(IntakeError) {
-        let names = columns.energies.map { ColumnName([self.names($0)]) }
+        let names = columns.energies.map { ColumnName([columns.names[$0.column]]) }
         let isLifetime = names.allSatisfy(\.isLifetime)
         let isReading = !columns.isOwn && names.allSatisfy(Vocabulary.counter.matches)
         let isOfDay = names.allSatisfy { Vocabulary.today.matches($0) }
@@ -101,9 +101,8 @@ extension ReadFile {
         func isFactor(_ text: String) -> Bool {
             TableHead.isNumber(text) && (try? TypedValue.number(text, places: 3)) != 1_000
         }
-        var factor: String? = try table.head().filter { $0.line < columns.headerLine }.map {
-            ColumnName($0.fields)
-        }.filter(isMultiplier)
+        var factor: String? = try table.head().filter { $0.line < columns.headerLine }
+            .map(\.name).filter(isMultiplier)
             .compactMap { $0.text.split(whereSeparator: " :=".contains).last.map(String.init) }
             .first(where: isFactor)
         if let place = columns.names.firstIndex(where: { isMultiplier(ColumnName([$0])) }) {
@@ -114,7 +113,7 @@ extension ReadFile {
         }
         guard let factor, let energy = columns.energies.first else { return }
         let unit: String = "\(factor) \(energy.unit?.symbol ?? "")".trimmed
-        throw .question(.otherUnit(unit, column: names(energy)))
+        throw .otherUnit(unit, column: columns.names[energy.column])
     }
 
     /// Whether a series too short to prove it may be a counter. drec's own layouts say energy.
@@ -131,10 +130,6 @@ extension ReadFile {
         }
         return isReading && shape.rises > 0
             || step.seconds >= SeriesShape.longRow && shape.isLikeCounter
-    }
-
-    private func names(_ energy: ReadColumns.Energy) -> String {
-        columns.names.indices.contains(energy.column) ? columns.names[energy.column] : ""
     }
 
     /// Adds up the readings of counters that restart, so that summaries state what is recorded.

@@ -94,31 +94,26 @@ extension ReadFile {
     /// Options that make the same of a part of the file as of all of it.
     package var settledOptions: [(choice: ReadChoice, value: String)] {
         let options = reader.options
-        var settled: [(choice: ReadChoice, value: String)] = []
-        if let device = options.deviceExternalID { settled.append((.device, device.text)) }
-        if let sheet = options.sheet { settled.append((.sheet, sheet)) }
-        for name in options.columns { settled.append((.column, name)) }
-        for condition in options.only {
-            settled.append((.only, "\(condition.column)=\(condition.text)"))
-        }
-        if let unit = options.unit { settled.append((.unit, unit.symbol)) }
-        if let order = reader.order { settled.append((.dates, order.rawValue)) }
-        if case .known(let mark) = reader.decimal { settled.append((.decimal, mark.rawValue)) }
-        if !options.timeZone.isAssumed { settled.append((.timeZone, options.timeZone.name)) }
+        var stated: [(ReadChoice, String?)] = [
+            (.device, options.deviceExternalID?.text), (.sheet, options.sheet),
+        ]
+        stated += options.columns.map { (.column, $0) }
+        stated += options.only.map { (.only, "\($0.column)=\($0.text)") }
+        stated += [(.unit, options.unit?.symbol), (.dates, reader.order?.rawValue)]
+        if case .known(let mark) = reader.decimal { stated.append((.decimal, mark.rawValue)) }
+        if !options.timeZone.isAssumed { stated.append((.timeZone, options.timeZone.name)) }
         let isCounter = kind != .energy && !columns.hasWindows
-        if let stated = isCounter ? .aggregate : options.kind {
-            settled.append((.kind, "\(stated)"))
-        }
-        if let meaning = options.timestampMeans { settled.append((.timestamp, meaning.rawValue)) }
+        stated.append((.kind, (isCounter ? .aggregate : options.kind).map { "\($0)" }))
+        stated.append((.timestamp, options.timestampMeans?.rawValue))
         if let seconds = options.intervalSeconds {
-            settled.append((.interval, "\(seconds)"))
+            stated.append((.interval, "\(seconds)"))
         } else if !columns.hasWindows, kind == .energy, !hasVaryingPeriods,
             case .seconds(let seconds)? = settledStep, seconds != 86_400,
             lengths.allSatisfy({ $0 == nil || $0?.common == settledStep })
         {
-            settled.append((.interval, "\(seconds)"))
+            stated.append((.interval, "\(seconds)"))
         }
-        return settled
+        return stated.compactMap { choice, value in value.map { (choice, $0) } }
     }
 
     /// Some lines of the file as CSV below its header, each with a reason in a column of its own.

@@ -27,7 +27,7 @@ extension ReadFile {
         guard !columns.isOwn, let name = energyColumns.first(where: { ColumnName([$0]).isPerDay }),
             series.values.contains(where: { $0.rowSeconds.map { $0 > 90_000 } == true })
         else { return }
-        throw .question(.otherUnit("kWh/d", column: name))
+        throw .otherUnit("kWh/d", column: name)
     }
 
     /// The length of a row's window.
@@ -65,9 +65,7 @@ extension ReadFile {
             rows.append((reader.time(of: record) ?? .max, record))
             return rows.count <= ReadRows.sortedLimit
         }
-        guard rows.count <= ReadRows.sortedLimit else {
-            throw .tooManyRows(table.name, limit: ReadRows.sortedLimit)
-        }
+        try table.check(rows: rows.count, limit: ReadRows.sortedLimit)
         sortedRecords = rows.sorted { $0.time < $1.time }.map(\.record)
     }
 
@@ -82,7 +80,7 @@ extension ReadFile {
             reader.options.timestampMeans = nil
             reader.prepared = nil
             try addRows()
-            return try survey(reader.options)
+            return try survey()
         }
         guard stated == nil, !columns.isOwn else { return }
         if columns.isNamedStart {
@@ -210,7 +208,7 @@ struct TimeEdges: Sendable {
         hasOffsets = hasOffsets || time.offset != nil
         areDates = areDates && time.isDay
         guard areMonthStarts || areMonthEnds else { return }
-        let day: CivilDay = CivilDay(Timestamp(UInt64(clamping: time.wallSeconds)))
+        let day: CivilDay = time.day
         let isLastDay: Bool = day.day == CivilDay.days(inMonth: day.month, of: day.year)
         // East of Greenwich, a month starts in the evening of UTC.
         let isEvening: Bool = time.offset == 0 && clock >= 36_000 && clock.isMultiple(of: 900)

@@ -1,4 +1,3 @@
-import Foundation
 import Localization
 import Primitives
 import Wire
@@ -71,21 +70,20 @@ package struct ReadFile: Sendable {
         try findEnds()
         try findSign()
         try addRows()
-        try survey(options)
+        try survey()
         try findKind(options)
-        try surveyCounterParts(options)
+        try surveyCounterParts()
         try checkEvidence()
         try findClosingTimes()
         try findLengths(options)
         try countRestartingCounters()
     }
 
-    init(
-        _ table: TableFile, consumption found: ConsumptionColumns, _ options: ReadOptions
-    ) throws(IntakeError) {
-        var options = options
-        options.deviceExternalID = nil
-        (self.table, columns, reader) = (table, found.read, RowReader(table, found.read, options))
+    init(consumption found: ConsumptionColumns) throws(IntakeError) {
+        table = found.table
+        columns = found.read
+        reader = RowReader(table, columns, found.options)
+        reader.options.deviceExternalID = nil
         try surveyConsumption(isNamed: found.isNamed)
     }
 
@@ -94,7 +92,7 @@ package struct ReadFile: Sendable {
         (table, columns, reader) = (payments.table, payments.reader.columns, payments.reader)
         (assumedRows, failedRows, isDerived) = (payments.assumedRows, payments.failedRows, true)
         overlapDays = payments.overlapSeconds / Timestamp.secondsPerDay
-        try survey(reader.options)
+        try survey()
     }
 
     /// Payments that count for the usual number of days, since they name none.
@@ -149,22 +147,21 @@ package struct ReadFile: Sendable {
             // An ordinary file leaves nothing open, which shows at once.
             return rows < 2_000 || (openNumber != nil && marks.isEmpty) || dates.isOpen
         }
-        if options.decimalMark == nil, let openNumber {
-            if let mark = marks.first, marks.count == 1 {
-                reader.decimal = .known(mark)
-            } else if marks.isEmpty, (try? DecimalText(openNumber, reader.decimal)) == nil {
-                throw .question(.decimalMark(example: openNumber))
-            }
+        if options.decimalMark == nil, let openNumber, marks.isEmpty,
+            (try? DecimalText(openNumber, reader.decimal)) == nil
+        {
+            throw .ask(
+                Phrase(
+                    "“{text}” is ambiguous: specify the decimal mark.",
+                    ["text": openNumber.cell]),
+                remedy: .set(.decimal, to: "comma", "point"))
         }
         reader.order = try dates.order(unless: reader.order)
-        guard rows >= 2_000 else { return }
         // The rows that were not seen may need what these have shown.
-        if reader.order == nil { reader.order = dates.shownOrder }
-        if options.decimalMark == nil, let mark = marks.first, marks.count == 1,
-            reader.decimal == .open || mark == .comma
-        {
-            reader.decimal = .known(mark)
-        }
+        if rows >= 2_000, reader.order == nil { reader.order = dates.shownOrder }
+        guard options.decimalMark == nil, let mark = marks.first, marks.count == 1 else { return }
+        let mayBeNeeded: Bool = rows >= 2_000 && (reader.decimal == .open || mark == .comma)
+        if openNumber != nil || mayBeNeeded { reader.decimal = .known(mark) }
     }
 
     /// Who writes “1 to 30 November” means all of the last day; most programs write the day after.
@@ -180,8 +177,7 @@ package struct ReadFile: Sendable {
                 try? WrittenTime(reader.date($0, record), order: reader.order)
             }.filter { $0.isDay && $0.wallSeconds >= 0 }
             guard times.count == 2 else { return rows < 2_000 }
-            let days = [times[0].wallSeconds, times[1].wallSeconds, times[1].wallSeconds + 86_400]
-                .map { CivilDay(Timestamp(UInt64($0))).day }
+            let days: [Int] = (times + [times[1].later(by: 86_400)]).map(\.day.day)
             if times[0].wallSeconds == times[1].wallSeconds { areWhole.insert(true) }
             if days[0] == 1, days[1] == 1 { areWhole.insert(false) }
             if days[0] == 1, days[2] == 1 { areWhole.insert(true) }
@@ -229,35 +225,33 @@ package struct ReadFile: Sendable {
             return rows.count <= ReadRows.sortedLimit
         }
         guard rows.count <= ReadRows.sortedLimit else {
-            throw .unsuitable(
-                path: table.name,
-                reason: Phrase("This file has over a million rows to add up: split it."))
+            throw table.unsuitable(Phrase("This file has over a million rows to add up: split it."))
         }
         (reader.prepared, addedLines) = rows.result()
     }
 
     /// Calls `body` for each record below the header until it gives false.
-    func forEachRecord(_ body: (TableRecord) -> Bool) throws(IntakeError) {
+    func forEachRecord(_ body: TableFile.RecordVisitor) throws(IntakeError) {
         guard let sortedRecords else {
             return try table.forEachRecord(below: columns.headerLine, body)
         }
-        for record in sortedRecords where !body(record) { return }
+        for record in sortedRecords where try !body(record) { return }
     }
 
     // MARK: Values
 
-    mutating func survey(_ options: ReadOptions) throws(IntakeError) {
-        self.series = FileSeries()
-        var series = FileSeries()
-        var (blank, skipped, problems) = (0, 0, 0)
+    mutating func survey() throws(IntakeError) {
+        series = FileSeries()
+        blankRows = 0
+        skippedRows = 0
+        problemRows = 0
+        firstProblem = nil
+        statedCounters = []
+        usage = Usage()
         var meters: Set<String> = []
-        var counters: Set<ExternalID> = []
-        var firstProblem: RowProblem?
-        let isChecked = options.deviceExternalID != nil && !columns.isOwn
-        let reader = reader
+        let isChecked = reader.options.deviceExternalID != nil && !columns.isOwn
         var repeats = RepeatedTimes()
-        var usage: Usage = .init()
-        let hasUTCColumn: Bool = columns.utcTimes.contains { $0 == columns.start?.column }
+        let hasUTCColumn: Bool = columns.startsInUTC
         var texts = columns.needsEvidence ? TextEvidence(columns) : nil
         try forEachRecord { record in
             texts?.add(record, reader)
@@ -265,33 +259,29 @@ package struct ReadFile: Sendable {
                 for outcome in try reader.read(record) {
                     switch outcome {
                     case .blank(let value):
-                        blank += 1
+                        blankRows += 1
                         if let value, value.end == nil { series.add(value, line: nil) }
-                    case .skipped: skipped += 1
+                    case .skipped: skippedRows += 1
                     case .value(let value):
                         if isChecked, let column = columns.device, meters.count < 5 {
                             meters.insert(reader.text(column, record))
                         }
                         if !columns.isOwn { repeats.add(value, record) }
-                        if value.kind == .aggregate { counters.insert(value.device) }
+                        if value.kind == .aggregate { statedCounters.insert(value.device) }
                         usage.add(value, isUTC: hasUTCColumn)
                         series.add(value, line: record.line)
                     }
                 }
             } catch {
-                problems += 1
+                problemRows += 1
                 firstProblem = firstProblem ?? error
             }
             return true
         }
         series.finish()
-        self.usage = usage
-        statedCounters = counters
-        self.firstProblem = firstProblem
-        (self.series, blankRows, skippedRows, problemRows) = (series, blank, skipped, problems)
         guard meters.count < 2 else {
             let name = columns.name(columns.device) ?? "device"
-            throw .question(.severalDevices(column: name, names: meters.sorted()))
+            throw .question(.worded(ReadQuestion.devices(name, meters.sorted())))
         }
         if let question = repeats.question(columns) {
             guard columns.isConsumption else { throw .question(question) }
@@ -301,10 +291,10 @@ package struct ReadFile: Sendable {
     }
 
     /// Leaves out the sums of counters that lack a part.
-    mutating func surveyCounterParts(_ options: ReadOptions) throws(IntakeError) {
+    mutating func surveyCounterParts() throws(IntakeError) {
         guard kind != .energy, columns.isSum || !addedLines.isEmpty else { return }
         reader.needsAllParts = true
-        try survey(options)
+        try survey()
     }
 
     /// The values can refute what the names suggest.
@@ -328,20 +318,30 @@ package struct ReadFile: Sendable {
         commonStep = counts.min { ($1.value, $0.key.seconds) < ($0.value, $1.key.seconds) }?.key
         guard kind == .energy else {
             guard isSorted, series.rows > ReadRows.sortedLimit else { return }
-            throw .question(.unsortedCounter)
+            throw .ask(
+                Phrase("A counter with this many rows must start with the oldest. Sort the file."))
         }
         guard reader.closedPeriod == nil else { return }
         if let interval = options.intervalSeconds {
-            let shortest = series.values.lazy.compactMap(\.spacing.shortest).min {
-                $0.seconds < $1.seconds
-            }
-            guard let shortest, shortest.seconds < Int(interval) else { return }
-            throw .question(.intervalTooLong(specified: interval, found: shortest.seconds))
+            let shortest: Int? = series.values.lazy.compactMap(\.spacing.shortest?.seconds).min()
+            guard let shortest, shortest < Int(interval) else { return }
+            throw .ask(
+                Phrase(
+                    "The rows are {found} s apart, not {specified} s.",
+                    ["found": shortest, "specified": interval]),
+                remedy: .set(.interval, to: String(shortest)))
         }
         if series.values.contains(where: \.spacing.isIrregular) {
-            guard hasPower else { throw .question(.unevenRows) }
             let line = columns.headerLine + 1
-            throw .row(RowProblem(line: line, message: ValueProblem.unevenPower.message), in: table)
+            let problem: RowProblem = .init(line: line, message: ValueProblem.unevenPower.message)
+            if hasPower { throw .row(problem, in: table) }
+            throw .ask(
+                Phrase(
+                    """
+                    The rows are not evenly spaced. Specify the seconds that each one covers, or \
+                    that the values are a counter.
+                    """),
+                remedy: .choose([ReadAnswer(.interval, "900"), ReadAnswer(.kind, "aggregate")]))
         }
         guard commonStep == nil else { return }
         let open = series.all.compactMap { id, survey in
@@ -349,10 +349,7 @@ package struct ReadFile: Sendable {
         }
         guard open.isEmpty else { throw .openLength(open.sorted()) }
         // Where all are alike, the summary can say it.
-        if let usual = options.usualSeconds.values.first,
-            options.usualSeconds.values.allSatisfy({ $0 == usual })
-        {
-            commonStep = .seconds(Int(usual))
-        }
+        let usual: Set<UInt64> = Set(options.usualSeconds.values)
+        if usual.count == 1 { commonStep = usual.first.map { .seconds(Int($0)) } }
     }
 }

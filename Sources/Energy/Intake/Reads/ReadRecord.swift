@@ -1,4 +1,3 @@
-import Foundation
 import Localization
 package import Primitives
 package import Wire
@@ -145,14 +144,11 @@ package struct ReadOptions: Sendable {
     }
 
     package func check() throws(IntakeError) {
-        if let intervalSeconds {
-            guard (1...ReadOptions.maximumIntervalSeconds).contains(intervalSeconds) else {
-                throw .invalidOption(
-                    .interval,
-                    reason: Phrase(
-                        "The interval is 1 to {limit} seconds.",
-                        ["limit": ReadOptions.maximumIntervalSeconds]))
-            }
+        let limit: UInt64 = ReadOptions.maximumIntervalSeconds
+        if let intervalSeconds, !(1...limit).contains(intervalSeconds) {
+            throw .invalidOption(
+                .interval, reason: Phrase("The interval is 1 to {limit} seconds.", ["limit": limit])
+            )
         }
         guard kind.map({ [.history, .delta, .aggregate].contains($0) }) ?? true else {
             throw .invalidChoice(.kind, "", among: ["history", "delta", "aggregate"])

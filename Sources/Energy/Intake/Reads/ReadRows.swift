@@ -1,4 +1,3 @@
-import Foundation
 import Localization
 import Primitives
 import Wire
@@ -6,6 +5,7 @@ import Wire
 /// The reads of a file, in batches with memory bounded by a batch and by the number of devices.
 package struct ReadRows {
     package typealias Item = Result<ReadRecord, RowProblem>
+    private typealias Value = RowReader.Value
 
     /// Most rows that are put in order, which takes them all into memory.
     static let sortedLimit = 1_000_000
@@ -13,10 +13,7 @@ package struct ReadRows {
     private let file: ReadFile
     private let batchSize: Int
     private var records: TableRecords
-    private var waiting: [Item] = []
-    /// How many of `waiting` are handed out already.
-    private var taken = 0
-    private var isFinished = false
+    private var waiting: ArraySlice<Item> = []
     /// The time of each device's last row, where clocks change.
     private var latest: [ExternalID: Timestamp] = [:]
     /// The last value of counters that start again each month or year.
@@ -60,7 +57,6 @@ package struct ReadRows {
         }
         rows.sort { ($0.time, $0.record.line) < ($1.time, $1.record.line) }
         for row in rows { take(.success(row.record)) }
-        isFinished = true
     }
 
     /// Bytes of the file that were read so far.
@@ -68,19 +64,11 @@ package struct ReadRows {
 
     /// The next reads and problems, in the file's order; nil after the last.
     package mutating func nextBatch() throws(IntakeError) -> [Item]? {
-        while waiting.count - taken < batchSize, !isFinished {
-            waiting.removeFirst(taken)
-            taken = 0
-            guard let found = try records.next() else {
-                isFinished = true
-                break
-            }
+        while waiting.count < batchSize, let found = try records.next() {
             for result in found { take(result) }
         }
-        guard taken < waiting.count else { return nil }
-        let batch = Array(waiting[taken...].prefix(batchSize))
-        taken += batch.count
-        return batch
+        defer { waiting = waiting.dropFirst(batchSize) }
+        return waiting.isEmpty ? nil : Array(waiting.prefix(batchSize))
     }
 
     private mutating func take(_ result: Result<TableRecord, RowProblem>) {
@@ -98,7 +86,7 @@ package struct ReadRows {
                     guard var read = try read(value, record) else { continue }
                     if file.columns.energies.first?.slot != nil { read.slot = slot }
                     if file.table.hasPeriodColumns { read.slot = record.part + slot }
-                    if value.isPower { read = try energy(ofPower: read, value, record) }
+                    if value.isPower { read = try energy(ofPower: read, value) }
                     waiting.append(.success(read))
                     if value.zone != .utc { latest[value.device] = read.start ?? read.end }
                 }
@@ -119,8 +107,7 @@ package struct ReadRows {
         if let time = value.start, time.offset != nil, time.isMidnight {
             midnights[value.device, default: []].insert(time.axis)
         }
-        guard (value.start ?? value.end)?.offset == nil,
-            !file.columns.utcTimes.contains(file.columns.start?.column ?? -1),
+        guard (value.start ?? value.end)?.offset == nil, !file.columns.startsInUTC,
             localZones[value.device]?.isAssumed != true
         else { return }
         localZones[value.device] = value.zone
@@ -129,49 +116,45 @@ package struct ReadRows {
     // MARK: What a row says
 
     /// Nil for a counter's first value of a day, which has no window before it.
-    private mutating func read(
-        _ value: RowReader.Value, _ record: TableRecord
-    ) throws(RowProblem) -> ReadRecord? {
-        let columns = file.columns
-        if let row = rowNearClockChange(value) { return try read(value, record, near: row) }
-        if columns.hasWindows || columns.kind != nil || file.kind == .counter {
-            guard let read = try windowed(value, record) else { return nil }
-
-            // An inverter that sleeps shows 0, from which nothing is counted.
-            let isAsleep =
-                file.kind == .counter && read.nanoWattHours.rawValue == 0 && !columns.isConsumption
-                && file.series.quirks(of: value.device)?.beginsAsleep == true
-            return isAsleep && counters[value.device] == nil ? nil : read
+    private mutating func read(_ value: Value, _ record: TableRecord) throws(RowProblem)
+        -> ReadRecord?
+    {
+        if let row = rowNearClockChange(value) { return try read(value, near: row) }
+        guard file.columns.hasWindows || file.columns.kind != nil || file.kind == .counter else {
+            return try stamped(value, record)
         }
-        return try stamped(value, record)
+        guard let read = try windowed(value) else { return nil }
+
+        // An inverter that sleeps shows 0, from which nothing is counted.
+        let isAsleep =
+            file.kind == .counter && read.nanoWattHours.rawValue == 0 && !file.columns.isConsumption
+            && file.series.quirks(of: value.device)?.beginsAsleep == true
+        return isAsleep ? nil : read
     }
 
     /// A row with one time.
-    private mutating func stamped(
-        _ value: RowReader.Value, _ record: TableRecord
-    ) throws(RowProblem) -> ReadRecord? {
+    private mutating func stamped(_ value: Value, _ record: TableRecord) throws(RowProblem)
+        -> ReadRecord?
+    {
         let columns = file.columns
-        guard let stamp = value.start else {
-            throw file.reader.problem(columns.start?.column, record, ValueProblem.noTime)
-        }
-        let moment = try moment(stamp, columns.start, value, record)
-        if file.kind == .counterOfDay { return try ofDay(value, stamp, moment, record) }
+        guard let stamp = value.start else { throw atStart(.noTime, of: value) }
+        let moment = try moment(stamp, columns.start, value)
+        if file.kind == .counterOfDay { return try ofDay(value, stamp, moment) }
         let isEnd = file.reader.options.timestampMeans == .end
         var step = file.step(of: value.device, at: stamp, isEnd: isEnd)
         if isEnd, let stated = file.lengthOfFirstBill(value, record, usual: step) { step = stated }
         var other = stamp
         // Calendar days and months on the plant's clock, else seconds.
-        let isCalendar: Bool =
-            switch step {
-            case .months: true
-            case .seconds(let seconds): seconds.isMultiple(of: Int(Timestamp.secondsPerDay))
-            }
+        var isCalendar: Bool = true
+        if case .seconds(let seconds) = step {
+            isCalendar = seconds.isMultiple(of: Step.day.seconds)
+        }
         let shifted: Timestamp
         if let end = value.end {
-            shifted = try self.moment(end, columns.start, value, record)
+            shifted = try self.moment(end, columns.start, value)
         } else if stamp.offset == nil, isCalendar {
             other.wallSeconds = step.shift(stamp.wallSeconds, isBack: isEnd)
-            shifted = try self.moment(other, columns.start, value, record)
+            shifted = try self.moment(other, columns.start, value)
         } else {
             var seconds = step.shift(Int(moment.rawValue), isBack: isEnd)
             if let offset = stamp.offset, isCalendar, stamp.isMidnight {
@@ -184,21 +167,21 @@ package struct ReadRows {
             do {
                 shifted = try WrittenTime.timestamp(seconds)
             } catch {
-                throw file.reader.problem(columns.start?.column, record, error)
+                throw atStart(error, of: value)
             }
         }
         let (start, end) = isEnd ? (shifted, moment) : (moment, shifted)
-        guard file.kind == .energy else { return ofMonthOrYear(value, stamp, start, end, record) }
-        return record.read(value, start, end, value.energy)
+        guard file.kind == .energy else { return ofMonthOrYear(value, stamp, start, end) }
+        return value.read(start, end, value.energy)
     }
 
     /// Nil unless the value is the energy of a short period in local time, and the clocks change.
     /// drec's own layouts must state their offsets instead.
-    private func rowNearClockChange(_ value: RowReader.Value) -> ClockChanges.Row? {
+    private func rowNearClockChange(_ value: Value) -> ClockChanges.Row? {
         let columns = file.columns
         guard !columns.isOwn, file.kind == .energy, value.kind != .aggregate,
             let time = value.start, time.offset == nil, value.zone.changes(near: time.wallSeconds),
-            !columns.utcTimes.contains(columns.start?.column ?? -1), !value.lacksRepeatedHour
+            !columns.startsInUTC, !value.lacksRepeatedHour
         else { return nil }
         if let end = value.end {
             let isShort = abs(end.wallSeconds - time.wallSeconds) <= 7_200 && end.offset == nil
@@ -212,45 +195,49 @@ package struct ReadRows {
             : .starting(time.wallSeconds, seconds: seconds)
     }
 
-    private mutating func read(
-        _ value: RowReader.Value, _ record: TableRecord, near row: ClockChanges.Row
-    ) throws(RowProblem) -> ReadRecord? {
+    private mutating func read(_ value: Value, near row: ClockChanges.Row) throws(RowProblem)
+        -> ReadRecord?
+    {
         do throws(ValueProblem) {
             guard let window = try clockChanges.window(of: row, value) else { return nil }
-            return record.read(
-                value, try WrittenTime.timestamp(window.lowerBound),
+            return value.read(
+                try WrittenTime.timestamp(window.lowerBound),
                 try WrittenTime.timestamp(window.upperBound), value.energy)
         } catch {
-            throw file.reader.problem(file.columns.start?.column, record, error)
+            throw atStart(error, of: value)
         }
     }
 
+    private func atStart(_ problem: ValueProblem, of value: Value) -> RowProblem {
+        file.reader.problem(file.columns.start?.column, line: value.line, problem)
+    }
+
     /// The power of a day or a month is its peak, not its mean.
-    private func energy(
-        ofPower read: ReadRecord, _ value: RowReader.Value, _ record: TableRecord
-    ) throws(RowProblem) -> ReadRecord {
+    private func energy(ofPower read: ReadRecord, _ value: Value) throws(RowProblem) -> ReadRecord {
         var seconds: UInt64 = read.start.map { read.end.rawValue - $0.rawValue } ?? .max
         // The end may name the period's last second.
         if seconds % 300 == 299 { seconds += 1 }
         if let slot = file.columns.energies[0].slot { seconds = UInt64(slot.count) }
         guard seconds <= 3_600, let energy = value.energy.scaled(by: UInt128(seconds), over: 3_600)
-        else { throw file.reader.problem(file.columns.energies[0].column, record, .unevenPower) }
-        return record.read(value, read.start, read.end, energy)
+        else {
+            throw file.reader.problem(
+                file.columns.energies[0].column, line: value.line, .unevenPower)
+        }
+        return value.read(read.start, read.end, energy)
     }
 
     /// What a counter that starts again each month or year counted until the end of its row.
     private mutating func ofMonthOrYear(
-        _ value: RowReader.Value, _ stamp: WrittenTime, _ start: Timestamp, _ end: Timestamp,
-        _ record: TableRecord
+        _ value: Value, _ stamp: WrittenTime, _ start: Timestamp, _ end: Timestamp
     ) -> ReadRecord? {
-        let day = CivilDay(Timestamp(UInt64(clamping: stamp.wallSeconds)))
+        let day = stamp.day
         let month = file.kind == .counterOfYear ? 1 : day.month
         guard let first = CivilDay(year: day.year, month: month, day: 1),
             let begin = try? stamp.later(by: Int(first.start.rawValue) - stamp.wallSeconds)
                 .moment(in: value.zone)
         else { return nil }
         guard let last = counters.updateValue((end, value.energy), forKey: value.device) else {
-            return record.read(value, min(begin, start), end, value.energy)
+            return value.read(min(begin, start), end, value.energy)
         }
         guard last.time < end else { return nil }
         // An hour's difference is a change of the clocks.
@@ -263,59 +250,51 @@ package struct ReadRows {
             return nil
         }
         let gain = NanoWattHours(value.energy.rawValue - (isSamePeriod ? last.value.rawValue : 0))
-        return gain.map { record.read(value, max(last.time, min(begin, start)), end, $0) }
+        return gain.map { value.read(max(last.time, min(begin, start)), end, $0) }
     }
 
     /// A window between two times. A delta may lack its start; a counter needs one time.
-    private mutating func windowed(
-        _ value: RowReader.Value, _ record: TableRecord
-    ) throws(RowProblem) -> ReadRecord? {
+    private mutating func windowed(_ value: Value) throws(RowProblem) -> ReadRecord? {
         let columns = file.columns
         let isCounter = value.kind == .aggregate || (value.kind == nil && file.kind == .counter)
         if isCounter {
             let place = value.end == nil ? columns.start : columns.end
-            let end = try moment(value.end ?? value.start, place, value, record)
+            let end = try moment(value.end ?? value.start, place, value)
             return ReadRecord(
-                line: record.line, externalID: value.device, start: nil, end: end,
+                line: value.line, externalID: value.device, start: nil, end: end,
                 nanoWattHours: value.energy, kind: .aggregate)
         }
         let skipped = passedOver.isEmpty ? nil : passedOver.removeValue(forKey: value.device)
         guard value.kind != .delta || value.start != nil else {
-            let end = try moment(value.end, columns.end, value, record)
-            return record.read(value, skipped.flatMap { $0 < end ? $0 : nil }, end, value.energy)
+            let end = try moment(value.end, columns.end, value)
+            return value.read(skipped.flatMap { $0 < end ? $0 : nil }, end, value.energy)
         }
-        let start = try moment(value.start, columns.start, value, record)
-        let end = try moment(value.end, columns.end, value, record, after: start)
+        let start = try moment(value.start, columns.start, value)
+        let end = try moment(value.end, columns.end, value, after: start)
         // The hour that clocks skip in spring still has its column.
         if start == end, value.energy.rawValue == 0, columns.energies.first?.slot != nil {
             return nil
         }
-        guard start < end else {
-            throw file.reader.problem(
-                columns.end?.column, record,
-                ValueProblem(
-                    Phrase(
-                        "the period ends at {end}, not after {start}", ["end": end, "start": start])
-                ))
-        }
-        return record.read(value, start, end, value.energy)
+        if start < end { return value.read(start, end, value.energy) }
+        let message = Phrase(
+            "the period ends at {end}, not after {start}", ["end": end, "start": start])
+        throw file.reader.problem(columns.end?.column, line: value.line, ValueProblem(message))
     }
 
     /// What a counter that starts again each day counted since the row before, or since midnight.
     private mutating func ofDay(
-        _ value: RowReader.Value, _ stamp: WrittenTime, _ moment: Timestamp, _ record: TableRecord
+        _ value: Value, _ stamp: WrittenTime, _ moment: Timestamp
     ) throws(RowProblem) -> ReadRecord? {
         var midnight = stamp
         let day = Int(Timestamp.secondsPerDay)
         let wall = stamp.wallSeconds
         midnight.wallSeconds = wall - wall % day
         // A counter is read at the end of what it counted.
-        let start = try self.moment(midnight, file.columns.start, value, record)
+        let start = try self.moment(midnight, file.columns.start, value)
         let now = Int(moment.rawValue)
         let shown = value.energy.rawValue
-        guard !file.spikes.contains(RowReader.Key(device: value.device, time: now)) else {
-            return nil
-        }
+        func key(_ time: Int) -> RowReader.Key { RowReader.Key(device: value.device, time: time) }
+        guard !file.spikes.contains(key(now)) else { return nil }
         if var counter = dayCounters[value.device] {
             let last = Timestamp(UInt64(counter.time))
             guard last < moment else { return nil }
@@ -323,18 +302,14 @@ package struct ReadRows {
             if last >= start || now - counter.time <= 7_200 || shown == 0
                 || counter.continues(to: shown, at: now, clock: wall % day)
             {
-                if counter.isAfterSpike(shown, at: now) {
-                    spikes.insert(RowReader.Key(device: value.device, time: counter.time))
-                }
+                if counter.isAfterSpike(shown, at: now) { spikes.insert(key(counter.time)) }
                 let gain = counter.gain(to: shown, at: now)
                 dayCounters[value.device] = counter
-                spikes.formUnion(counter.bridged.map { .init(device: value.device, time: $0) })
-                if let time = counter.carriedOver {
-                    carriedOver.insert(.init(device: value.device, time: time))
-                }
+                spikes.formUnion(counter.bridged.map(key))
+                if let time = counter.carriedOver { carriedOver.insert(key(time)) }
                 let from = gain > 0 && (gain < shown || start == moment) ? last : max(last, start)
                 guard from < moment else { return nil }
-                return NanoWattHours(gain).map { record.read(value, from, moment, $0) }
+                return NanoWattHours(gain).map { value.read(from, moment, $0) }
             }
         }
         // At midnight itself a counter may show the day before still.
@@ -342,19 +317,19 @@ package struct ReadRows {
             start >= moment
             || file.series.quirks(of: value.device)?.staleDays.contains(stamp.dayNumber) == true
         dayCounters[value.device] = DayCounter(shown, at: now, isStale: isStale)
-        guard !file.carriedOver.contains(.init(device: value.device, time: now)) else {
+        guard !file.carriedOver.contains(key(now)) else {
             throw RowProblem(
-                line: record.line,
+                line: value.line,
                 message: Phrase(
                     "the counter missed its restart: the energy from {start} to {end} is left out",
                     ["start": start, "end": moment]))
         }
-        return isStale ? nil : record.read(value, start, moment, value.energy)
+        return isStale ? nil : value.read(start, moment, value.energy)
     }
 
     private func moment(
-        _ time: WrittenTime?, _ place: ReadColumns.Time?, _ value: RowReader.Value,
-        _ record: TableRecord, after previous: Timestamp? = nil
+        _ time: WrittenTime?, _ place: ReadColumns.Time?, _ value: Value,
+        after previous: Timestamp? = nil
     ) throws(RowProblem) -> Timestamp {
         do throws(ValueProblem) {
             guard let time else { throw ValueProblem.noTime }
@@ -362,19 +337,19 @@ package struct ReadRows {
             return try time.moment(
                 in: isUTC ? .utc : value.zone, after: previous ?? latest[value.device])
         } catch {
-            throw file.reader.problem(place?.column, record, error)
+            throw file.reader.problem(place?.column, line: value.line, error)
         }
     }
 }
 
-extension TableRecord {
-    fileprivate func read(
-        _ value: RowReader.Value, _ start: Timestamp?, _ end: Timestamp, _ energy: NanoWattHours
-    ) -> ReadRecord {
+extension RowReader.Value {
+    fileprivate func read(_ start: Timestamp?, _ end: Timestamp, _ energy: NanoWattHours)
+        -> ReadRecord
+    {
         // A counter that starts again each day is no counter to the ledger.
-        let isTold = value.kind != nil && value.kind != .aggregate
+        let isTold = kind != nil && kind != .aggregate
         return ReadRecord(
-            line: line, externalID: value.device, start: start, end: end, nanoWattHours: energy,
-            kind: isTold ? value.kind ?? .history : .history, isKindTold: isTold)
+            line: line, externalID: device, start: start, end: end, nanoWattHours: energy,
+            kind: isTold ? kind ?? .history : .history, isKindTold: isTold)
     }
 }

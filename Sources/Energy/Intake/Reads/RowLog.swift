@@ -1,6 +1,5 @@
 import Foundation
 import Glibc
-import Primitives
 import Synchronization
 
 /// Rows that are only appended, each linked to the next one of its device.

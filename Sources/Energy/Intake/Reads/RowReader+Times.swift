@@ -29,7 +29,7 @@ extension RowReader {
         }
         if let closedPeriod, let last = times.start {
             var next: Int = (last.dayNumber + 1) * Step.day.seconds
-            let day: CivilDay = LocalDay(number: last.dayNumber).date
+            let day: CivilDay = last.day
             let rest: Int = CivilDay.days(inMonth: day.month, of: day.year) - day.day
             if case .months = closedPeriod, rest > 0 {
                 times.end = last.at(clock: Step.day.seconds)
@@ -82,7 +82,7 @@ extension RowReader {
         guard let time else { return nil }
         let cell: String = text(time.column, record)
         guard !cell.isEmpty else { return nil }
-        let zone: Zone? = time.isNumbered ? try zone(of: record) : nil
+        let zone: Zone = time.isNumbered ? try zone(of: record) : .utc
         do throws(ValueProblem) {
             guard let place = time.clock else {
                 return try WrittenTime(half(time.half, of: cell), order: order)
@@ -91,7 +91,7 @@ extension RowReader {
             if time.isNumbered, let hourNumbers {
                 return try hourNumbers.time(
                     clock, on: WrittenTime(cell, order: order), date: record.text(time.column),
-                    in: zone ?? options.timeZone)
+                    in: zone)
             }
             // Spreadsheets write a date with its midnight.
             guard cell.utf8.contains(UInt8(ascii: ":")), let seconds = Clock(clock)?.seconds else {
@@ -99,7 +99,7 @@ extension RowReader {
             }
             return try WrittenTime(cell, order: order).at(clock: seconds)
         } catch {
-            throw problem(time.column, record, error)
+            throw problem(time.column, line: record.line, error)
         }
     }
 

@@ -7,6 +7,7 @@ import Wire
 struct RowReader: Sendable {
     /// What a row says of one device.
     struct Value {
+        let line: Int
         let device: ExternalID
         /// Start of the window, or the row's one time; nil where a row may leave it out.
         let start: WrittenTime?
@@ -26,12 +27,13 @@ struct RowReader: Sendable {
 
         var key: Key? { (start ?? end).map { Key(device: device, time: $0.axis) } }
 
-        mutating func add(_ other: Value, line: Int) throws(RowProblem) {
+        mutating func add(_ other: Value) throws(RowProblem) {
             guard isPower == other.isPower else {
-                throw RowProblem(line: line, message: Phrase("power and energy cannot be added up"))
+                throw RowProblem(
+                    line: other.line, message: Phrase("power and energy cannot be added up"))
             }
             guard let sum = NanoWattHours(energy.rawValue + other.energy.rawValue) else {
-                throw RowProblem(line: line, message: Phrase("the sum is beyond 2⁶⁴ Wh"))
+                throw RowProblem(line: other.line, message: Phrase("the sum is beyond 2⁶⁴ Wh"))
             }
             (energy, lastDigit) = (sum, min(lastDigit, other.lastDigit))
         }
@@ -96,8 +98,8 @@ struct RowReader: Sendable {
         if isRemark(record) { return [.skipped] }
         var outcomes: [Outcome] = []
         var device = try device(of: record, columns.energies.first)
-        let kind = try told(columns.kind, record, RowReader.kind) ?? options.kind
-        let zone = try zone(of: record) ?? options.timeZone
+        let kind = try kind(of: record)
+        let zone = try zone(of: record)
         let times = try times(of: record, in: zone)
         var slots: [Times]?
         if columns.energies.first?.slot != nil, let day = times.start {
@@ -108,15 +110,16 @@ struct RowReader: Sendable {
             if energy.device != nil { device = try self.device(of: record, energy) }
             let own = slots?[index] ?? times
             let value = Value(
-                device: device, start: own.start, end: own.end, energy: NanoWattHours(WattHours(0)),
-                kind: kind, zone: zone, lacksRepeatedHour: own.lacksRepeatedHour)
+                line: record.line, device: device, start: own.start, end: own.end,
+                energy: NanoWattHours(.zero), kind: kind, zone: zone,
+                lacksRepeatedHour: own.lacksRepeatedHour)
             outcomes.append(try read(record, energy, into: value))
         }
         guard columns.isSum else { return outcomes }
         var (sum, parts): (Value?, Int) = (nil, 0)
         for case .value(let value) in outcomes {
             parts += 1
-            if sum == nil { sum = value } else { try sum?.add(value, line: record.line) }
+            if sum == nil { sum = value } else { try sum?.add(value) }
         }
         sum?.isPartial = parts < outcomes.count
         return [sum.map(Outcome.value) ?? outcomes[0]]
@@ -156,29 +159,28 @@ struct RowReader: Sendable {
                     Phrase("“{text}” is a logger's code for no value", ["text": text.cell]))
             }
         } catch {
-            throw problem(column.column, record, error)
+            throw problem(column.column, line: record.line, error)
         }
         return .value(value)
     }
 
     /// The device and the end of a delta, even if its value is missing or unreadable.
     func deltaEnd(of record: TableRecord) -> (device: ExternalID, time: WrittenTime, zone: Zone)? {
-        do throws(RowProblem) {
-            guard isChosen(record),
-                try told(columns.kind, record, RowReader.kind) ?? options.kind == .delta,
-                let end = try time(columns.end, record)
-            else { return nil }
-            return (try device(of: record), end, try zone(of: record) ?? options.timeZone)
-        } catch {
-            return nil
-        }
+        guard isChosen(record), (try? kind(of: record)) == .delta,
+            let end = try? time(columns.end, record)
+        else { return nil }
+        return try? (device(of: record), end, zone(of: record))
     }
 
     // MARK: Cells
 
-    func zone(of record: TableRecord) throws(RowProblem) -> Zone? {
-        try told(columns.zone, record) { name throws(ValueProblem) -> Zone? in
-            if let known = zones[name] { known } else { try Zone.named(name) }
+    private func kind(of record: TableRecord) throws(RowProblem) -> ProtoReadKind? {
+        try told(columns.kind, record, RowReader.kind) ?? options.kind
+    }
+
+    func zone(of record: TableRecord) throws(RowProblem) -> Zone {
+        try told(columns.zone, record) { name throws(ValueProblem) in
+            if let known = zones[name] { known } else { try Zone.named(name) ?? options.timeZone }
         }
     }
 
@@ -192,7 +194,7 @@ struct RowReader: Sendable {
         }
         if stated.conversion != nil { return .kilowattHour }
         guard let unit = stated.unit ?? options.unit else {
-            throw problem(columns.unit ?? column.column, record, ValueProblem.noUnit)
+            throw problem(columns.unit ?? column.column, line: record.line, ValueProblem.noUnit)
         }
         return unit
     }
@@ -255,8 +257,7 @@ struct RowReader: Sendable {
             return true
         }
         func hasNumber(_ time: ReadColumns.Time?) -> Bool {
-            guard let time else { return false }
-            return text(time.column, record).contains { $0.isNumber }
+            text(time?.column, record).contains { $0.isNumber }
         }
         guard !hasNumber(columns.start), !hasNumber(columns.end) else {
             return columns.isConsumption && isFootnote(record)
@@ -269,7 +270,7 @@ struct RowReader: Sendable {
     /// A note such as "Downloaded on 3 May 2026" has digits, but neither a time nor a value.
     private func isFootnote(_ record: TableRecord) -> Bool {
         guard record.text(columns.start?.column).first?.isLetter == true else { return false }
-        return !record.fields.contains { TableHead.isNumber(EnergyCell($0.trimmed).number) }
+        return !record.fields.contains { TableHead.isAmount($0.trimmed) }
             && TableHead.timePlace(record) == nil
     }
 
@@ -283,9 +284,8 @@ struct RowReader: Sendable {
 
     /// Full-width digits and letters, which keyboards of East Asia type, are read as the usual
     /// ones.
-    func text(_ column: Int, _ record: TableRecord) -> String {
-        guard record.fields.indices.contains(column) else { return "" }
-        let text = record.fields[column].trimmed
+    func text(_ column: Int?, _ record: TableRecord) -> String {
+        let text: String = record.text(column)
         if text.utf8.allSatisfy({ $0 < 0x80 }) { return text }
         // Normalising is slow, and some exports have no-break spaces in every row.
         let spaced: String = text.withPlainSpaces
@@ -298,15 +298,15 @@ struct RowReader: Sendable {
         _ read: (String) throws(ValueProblem) -> Value
     ) throws(RowProblem) -> Value {
         do {
-            return try read(column.map { text($0, record) } ?? "")
+            return try read(text(column, record))
         } catch {
-            throw problem(column, record, error)
+            throw problem(column, line: record.line, error)
         }
     }
 
-    func problem(_ column: Int?, _ record: TableRecord, _ problem: ValueProblem) -> RowProblem {
-        RowProblem(
-            line: record.line, column: columns.name(column), message: problem.message,
+    func problem(_ column: Int?, line: Int, _ problem: ValueProblem) -> RowProblem {
+        .init(
+            line: line, column: columns.name(column), message: problem.message,
             remedy: problem.remedy)
     }
 }
@@ -314,8 +314,7 @@ struct RowReader: Sendable {
 extension RowReader {
     init(_ table: TableFile, _ columns: ReadColumns, _ options: ReadOptions) {
         var options: ReadOptions = options
-        let named: Zone? = options.timeZone.isAssumed ? columns.namedZone : nil
-        if let named { options.timeZone = named }
+        if options.timeZone.isAssumed, let named = columns.namedZone { options.timeZone = named }
         if columns.isStampedAtEnd { options.timestampMeans = .end }
         self.init(
             columns: columns, options: options, order: options.dateOrder,

@@ -63,14 +63,10 @@ struct SeriesShape: Sendable {
             climbRises += 1
             smallestRise = min(smallestRise, after.value - before.value)
             largestRise = max(largestRise, after.value - before.value)
-            let climb =
-                min(
-                    climb?.lowerBound ?? .max, before.time)...max(
-                    climb?.upperBound ?? .min, after.time)
-            self.climb = climb
-            if climbRises >= 4, climb.upperBound - climb.lowerBound > SeriesShape.longestMorning {
-                isClimb = true
-            }
+            let from: Int = min(climb?.lowerBound ?? .max, before.time)
+            let until: Int = max(climb?.upperBound ?? .min, after.time)
+            climb = from...until
+            if climbRises >= 4, until - from > SeriesShape.longestMorning { isClimb = true }
         } else if after.value < before.value {
             if after.value <= before.value / 5 { resets += 1 } else { falls += 1 }
             (climb, climbRises) = (nil, 0)

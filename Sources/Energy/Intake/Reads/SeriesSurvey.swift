@@ -46,23 +46,14 @@ package struct SeriesSurvey: Sendable {
     private(set) var isUnordered = false
 
     /// What two devices have in common whose rows are the same, in whatever order.
-    struct Likeness: Hashable, Comparable {
-        fileprivate let rows: Int
-        fileprivate let digest: UInt64
-
-        static func < (one: Likeness, other: Likeness) -> Bool {
-            (one.digest, one.rows) < (other.digest, other.rows)
-        }
-    }
+    typealias Likeness = (digest: UInt64, rows: Int)
 
     /// A sum over all rows with energy, in which each time and value leaves its mark.
     private var digest: UInt64 = 0
     private var rowsWithEnergy = 0
 
     /// Nil for a few rows: those may be alike by chance.
-    var likeness: Likeness? {
-        rowsWithEnergy >= 10 ? Likeness(rows: rowsWithEnergy, digest: digest) : nil
-    }
+    var likeness: Likeness? { rowsWithEnergy >= 10 ? (digest, rowsWithEnergy) : nil }
 
     /// All values, in 10⁻⁹ Wh.
     private var sum: UInt128 = 0
@@ -144,14 +135,11 @@ package struct SeriesSurvey: Sendable {
 
     private mutating func measure(from: WrittenTime, to: WrittenTime) {
         // Days and months with offsets are even on the wall clock only.
-        if from.isMidnight, to.isMidnight {
-            spacing.add(from.wallSeconds, to.wallSeconds)
-        } else {
-            spacing.add(from.axis, to.axis)
-        }
-        if from.offset != to.offset, from.isMidnight, to.isMidnight {
-            (offsets[from.wallSeconds], offsets[to.wallSeconds]) = (from.offset, to.offset)
-        }
+        guard from.isMidnight, to.isMidnight else { return spacing.add(from.axis, to.axis) }
+        spacing.add(from.wallSeconds, to.wallSeconds)
+        guard from.offset != to.offset else { return }
+        offsets[from.wallSeconds] = from.offset
+        offsets[to.wallSeconds] = to.offset
     }
 
     private mutating func follow(_ before: Point, _ after: Point) {

@@ -43,11 +43,8 @@ enum Step: Hashable, Sendable {
             let day = CivilDay(moment)
             let ordinal = day.year * 12 + day.month - 1 + (isBack ? -months : months)
             let (year, month) = (ordinal / 12, ordinal % 12 + 1)
-            guard (1970...9999).contains(year),
-                let shifted = CivilDay(
-                    year: year, month: month,
-                    day: min(day.day, CivilDay.days(inMonth: month, of: year)))
-            else { return time }
+            let date: Int = min(day.day, CivilDay.days(inMonth: month, of: year))
+            guard let shifted = CivilDay(year: year, month: month, day: date) else { return time }
             return Int(shifted.start.rawValue) + time % Int(Timestamp.secondsPerDay)
         }
     }
@@ -72,10 +69,9 @@ struct Spacing: Sendable {
     /// A length occurs twice in a row. But a few equal multiples of a shorter distance are holes
     /// too, unless the logger has changed to a usual length for good.
     private var steps: Set<Step> {
-        let shortest: Step? = shortest
-        let first: Int? = runs.firstIndex { $0.step == shortest }
-        let last: Int? = runs.lastIndex { $0.step == shortest }
-        guard let shortest, let first, let last else { return [] }
+        guard let shortest, let first = runs.firstIndex(where: { $0.step == shortest }),
+            let last = runs.lastIndex(where: { $0.step == shortest })
+        else { return [] }
         return Set(
             runs.indices.filter { runs[$0].count > 1 }.map { index in
                 let run: Run = runs[index]
@@ -110,10 +106,8 @@ struct Spacing: Sendable {
 
     /// The shortest distance of about a month or more, if the rows are like bills.
     var shortestMonths: Step? {
-        guard isLikeBills else { return nil }
-        return runs.map(\.step).filter { $0.seconds >= Spacing.shortestBill }.min {
-            $0.seconds < $1.seconds
-        }
+        let long: [Step] = runs.map(\.step).filter { $0.seconds >= Spacing.shortestBill }
+        return isLikeBills ? long.min { $0.seconds < $1.seconds } : nil
     }
 
     private var median: Step? {
@@ -147,22 +141,18 @@ struct Spacing: Sendable {
 
     /// Rows of a day or more that are missing between others, and when the first one would be.
     var missing: (count: Int, first: Int)? {
-        guard case .seconds(let length)? = common, length >= Int(Timestamp.secondsPerDay) else {
-            return nil
-        }
-        var found: (count: Int, first: Int)?
+        guard case .seconds(let length)? = common, length >= Step.day.seconds else { return nil }
+        var count: Int = 0
+        var first: Int = .max
         for run in runs {
             // A longer distance is a mistyped year.
             guard case .seconds(let step) = run.step, step > length, step.isMultiple(of: length),
                 step <= ReadOptions.maximumIntervalSeconds
             else { continue }
-            let first = run.from + length
-            found = (
-                (found?.count ?? 0) + run.count * (step / length - 1),
-                min(found?.first ?? first, first)
-            )
+            count += run.count * (step / length - 1)
+            first = min(first, run.from + length)
         }
-        return found
+        return count > 0 ? (count, first) : nil
     }
 
     /// The lengths in order of time, where they change; nil for a single row.

@@ -39,22 +39,20 @@ struct CalendarColumns: TableShape {
         return nil
     }
 
-    func rewrite(_ record: TableRecord) -> [TableRecord] { [spelledOut(record)] }
-
     /// The record with its date or period written out in one of these columns.
-    private func spelledOut(_ record: TableRecord) -> TableRecord {
+    func rewrite(_ record: TableRecord) -> [TableRecord] {
         var fields = record.fields
         let places = [month, year, day].compactMap(\.self)
         guard record.line > headerLine, places.allSatisfy(fields.indices.contains) else {
-            return record
+            return [record]
         }
         let cells = [year, month, day].map { $0.map { fields[$0].trimmed.withPlainDigits } ?? "" }
         let named = Self.plain(cells[1])
         guard let text = Self.date(year: cells[0], month: named, day: cells[2]) else {
-            return record
+            return [record]
         }
         for place in places { fields[place] = place == places.first ? text : "" }
-        return TableRecord(line: record.line, fields: fields)
+        return [TableRecord(line: record.line, fields: fields)]
     }
 
     private static func plain(_ month: String) -> String {
@@ -65,7 +63,7 @@ struct CalendarColumns: TableShape {
     private static func date(year: String, month: String, day: String) -> String? {
         if let time = try? WrittenTime(month), time.isMidnight, day.isEmpty {
             // Spreadsheets store a month as its first or last day.
-            let date = CivilDay(Timestamp(UInt64(clamping: time.wallSeconds)))
+            let date = time.day
             let isEdge = [1, CivilDay.days(inMonth: date.month, of: date.year)].contains(date.day)
             return isEdge && time.offset == nil ? "\(date.year)-\(date.month)" : nil
         }

@@ -99,9 +99,7 @@ struct ChannelBlocks: TableShape {
             count += 1
             return count <= ConsumptionFile.rowLimit && blocks.count < blockLimit
         }
-        guard count <= ConsumptionFile.rowLimit else {
-            throw .tooManyRows(table.name, limit: ConsumptionFile.rowLimit)
-        }
+        try table.check(rows: count, limit: ConsumptionFile.rowLimit)
         return blocks
     }
 }

@@ -60,8 +60,7 @@ struct DaySections: TableShape {
         let held: [TableRecord] = releaseSample(isExtra: clock == dueClock)
         previous = clock
         guard let date else {
-            throw RowProblem(
-                line: record.line, message: WrittenTime.malformed(record.text(0)).message)
+            throw record.problem(WrittenTime.malformed(record.text(0)).message)
         }
         return held + [record.replacingTime(with: "\(date) \(time)")]
     }
@@ -97,8 +96,7 @@ struct DaySections: TableShape {
     }
 
     private static func isDate(_ record: TableRecord) -> Bool {
-        record.fields.dropFirst().allSatisfy(\.trimmed.isEmpty) && !record.text(0).contains(":")
-            && TableHead.isWrittenTime(record.text(0))
+        record.isTitle && !record.text(0).contains(":") && TableHead.isWrittenTime(record.text(0))
     }
 
     private static func clock(of record: TableRecord) -> Int? {

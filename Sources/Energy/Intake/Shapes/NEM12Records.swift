@@ -6,8 +6,8 @@ import Primitives
 /// between two readings of a plain meter.
 struct NEM12Records: TableShape {
     private struct Channel {
-        let site: String
-        let flow: String
+        /// The site and the flow.
+        let labels: [String]
         let unit: String
         let seconds: Int
     }
@@ -69,10 +69,8 @@ struct NEM12Records: TableShape {
                 if record.text(3).hasPrefix("N"), let first = Int(record.text(1)),
                     let last = Int(record.text(2))
                 {
-                    for (index, row) in day.enumerated() where first <= index + 1 && index < last {
-                        day[index] = TableRecord(
-                            line: row.line, fields: row.fields[..<4] + ["", row.fields[5]],
-                            part: index)
+                    for index in day.indices where first <= index + 1 && index < last {
+                        day[index].fields[4] = ""
                     }
                 }
                 return []
@@ -82,7 +80,7 @@ struct NEM12Records: TableShape {
                 throw ValueProblem(other, isNotAmong: ["100", "200", "300", "400", "500", "900"])
             }
         } catch {
-            throw RowProblem(line: record.line, message: error.message)
+            throw record.problem(error.message)
         }
     }
 
@@ -127,10 +125,10 @@ struct NEM12Records: TableShape {
             throw ValueProblem(record.text(8), isNotAmong: lengths.map(String.init))
         }
         let suffix: String = record.text(4).uppercased()
-        let flow: String = flow(of: suffix, at: record.text(1))
-        return Channel(
-            site: "\(record.text(1)) \(suffix)", flow: flow, unit: record.text(7),
-            seconds: minutes * 60)
+        let labels: [String] = [
+            "\(record.text(1)) \(suffix)", flow(of: suffix, at: record.text(1)),
+        ]
+        return Channel(labels: labels, unit: record.text(7), seconds: minutes * 60)
     }
 
     private func intervals(of record: TableRecord) throws(ValueProblem) -> [TableRecord] {
@@ -153,11 +151,8 @@ struct NEM12Records: TableShape {
             try WrittenTime.timestamp(midnight + index * channel.seconds).description
         }
         return values.prefix(count).enumerated().map { index, value in
-            let fields: [String] = [
-                channel.site, channel.flow, times[index], times[index + 1], isMissing ? "" : value,
-                channel.unit,
-            ]
-            return TableRecord(line: record.line, fields: fields, part: index)
+            let cells: [String] = times[index...index + 1] + [isMissing ? "" : value, channel.unit]
+            return TableRecord(line: record.line, fields: channel.labels + cells, part: index)
         }
     }
 }

@@ -45,9 +45,8 @@ struct PeriodColumns: TableShape {
         let titles: [String] = head[..<index].flatMap(\.fields) + others.map(header.text)
         findYear(in: titles + [table.sheet].compactMap(\.self), else: year)
         guard DateOrder.allCases.contains(where: isOrdered) else {
-            throw .unsuitable(
-                path: table.name,
-                reason: Phrase(
+            throw table.unsuitable(
+                Phrase(
                     """
                     The periods in line {line} lack their year or are out of order. Write each \
                     month like 2026-01.
@@ -110,7 +109,7 @@ struct PeriodColumns: TableShape {
             else { return false }
             let rows: ArraySlice<TableRecord> = sample[(index + 1)...]
             let filled: Int = rows.count { row in
-                places.contains { TableHead.isNumber(EnergyCell(row.text($0)).number) }
+                places.contains { TableHead.isAmount(row.text($0)) }
                     && !row.fields.prefix(16).contains { TableHead.isWrittenTime($0.trimmed) }
             }
             return filled > 0 && filled * 2 >= rows.count
@@ -131,8 +130,7 @@ struct PeriodColumns: TableShape {
         for place in places {
             let name: ColumnName = ColumnName([header.text(place)])
             let cells: [String] = rows.map { $0.text(place) }.filter { !$0.isEmpty }
-            let isNumeric: Bool =
-                cells.count { TableHead.isNumber(EnergyCell($0).number) } * 2 > cells.count
+            let isNumeric: Bool = cells.count(where: TableHead.isAmount) * 2 > cells.count
             let isMeasure: Bool = name.statesUnit || name.meaningOfLabel != nil
             if isNumeric, FactorColumn(name.text, at: place) == nil,
                 !name.has(descriptive) || isMeasure || name.isTotal

@@ -45,13 +45,9 @@ extension TableFile {
         guard shapes.isEmpty else { return self }
         let head: [TableRecord] = Array(try head().prefix(TableHead.limit))
         var table: TableFile = self
-        if let records = try NEM12Records(head, of: self, zone: options.timeZone) {
-            table.shapes = [records]
-        } else if let records = EIEP13Records(head) {
-            table.shapes = [records]
-        } else if let periods = try PeriodColumns(head, of: self, year: options.year) {
-            table.shapes = [periods]
-        }
+        table.apply(try NEM12Records(head, of: self, zone: options.timeZone), EIEP13Records(head))
+        guard table.shapes.isEmpty else { return table }
+        table.apply(try PeriodColumns(head, of: self, year: options.year))
         return table
     }
 }

@@ -83,13 +83,11 @@ struct YearColumns: TableShape {
         let text: String = record.text(month)
         guard let number = Int(text) ?? MonthName.number(of: text.nameKey),
             (1...12).contains(number)
-        else { throw RowProblem(line: record.line, message: WrittenTime.malformed(text).message) }
+        else { throw record.problem(WrittenTime.malformed(text).message) }
         if firstMonth == nil { firstMonth = number }
         // A fiscal year may be named after its start or its end.
         guard firstMonth == 1 || previousMonth != 12 || number != 1 else {
-            throw RowProblem(
-                line: record.line,
-                message: Phrase("the months run across New Year: write each like 2026-01"))
+            throw record.problem(Phrase("the months run across New Year: write each like 2026-01"))
         }
         previousMonth = number
         return number - 1..<number

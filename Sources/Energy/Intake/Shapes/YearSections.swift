@@ -32,9 +32,7 @@ struct YearSections: TableShape {
         }
         guard let year, let month = Self.month(of: record) else { return [record] }
         guard previousMonth != 12 || month != 1 else {
-            throw RowProblem(
-                line: record.line,
-                message: Phrase("the months run across New Year: write each like 2026-01"))
+            throw record.problem(Phrase("the months run across New Year: write each like 2026-01"))
         }
         previousMonth = month
         hasRows = true
@@ -48,7 +46,7 @@ struct YearSections: TableShape {
 
     private static func year(of title: TableRecord) -> Int? {
         let numbers: [Substring] = title.text(0).split { !$0.isNumber }
-        guard title.fields.dropFirst().allSatisfy(\.trimmed.isEmpty), numbers.count == 1,
+        guard title.isTitle, numbers.count == 1,
             let year = Int(numbers[0]), (2_000...2_099).contains(year)
         else { return nil }
         return year

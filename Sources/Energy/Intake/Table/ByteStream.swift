@@ -11,16 +11,31 @@ protocol ByteStream: AnyObject {
     var position: UInt64 { get }
 }
 
+/// A file that errors refer to by its name.
+protocol NamedFile {
+    /// As people named it.
+    var name: String { get }
+}
+
+extension NamedFile {
+    var damaged: IntakeError { unsuitable(Phrase("This file is damaged: save it again.")) }
+
+    func unsuitable(_ reason: Phrase) -> IntakeError { .unsuitable(path: name, reason: reason) }
+
+    func check(rows: Int, limit: Int) throws(IntakeError) {
+        guard rows > limit else { return }
+        throw unsuitable(Phrase("This file has over {limit} rows.", ["limit": limit]))
+    }
+}
+
 /// Bytes asked for at a time.
 let chunkByteCount = 65_536
 
 /// A file that stays open while it is read, some times from its beginning.
-final class OpenFile: Sendable {
-    /// As people named it.
+final class OpenFile: NamedFile, Sendable {
     let name: String
     let descriptor: Int32
-    /// Nil while it is a pipe.
-    let byteCount: UInt64?
+    let byteCount: UInt64
 
     /// Opens a file. What cannot be read twice, such as a pipe, is copied first.
     ///
@@ -30,18 +45,11 @@ final class OpenFile: Sendable {
         let opened = open(path, O_RDONLY | O_CLOEXEC)
         guard opened >= 0 else { throw OpenFile.unreadable(path) }
         var facts = stat()
-        guard fstat(opened, &facts) == 0 else {
-            let error = OpenFile.unreadable(path)
-            close(opened)
-            throw error
-        }
-        switch facts.st_mode & S_IFMT {
-        case S_IFREG: descriptor = opened
-        case S_IFDIR:
-            close(opened)
-            throw .unreadable(path: path, reason: String(cString: strerror(EISDIR)))
-        default:
+        if fstat(opened, &facts) == 0, facts.st_mode & S_IFMT == S_IFREG {
+            descriptor = opened
+        } else {
             defer { close(opened) }
+            // A folder fails here, since it cannot be read.
             descriptor = try OpenFile.copy(opened, path)
             fstat(descriptor, &facts)
         }
@@ -78,9 +86,8 @@ final class OpenFile: Sendable {
             if count == 0 { return copy }
             if count < 0, errno == EINTR { continue }
             guard count > 0, write(copy, chunk, count) == count else {
-                let error = unreadable(path)
-                close(copy)
-                throw error
+                defer { close(copy) }
+                throw unreadable(path)
             }
         }
     }
@@ -120,7 +127,7 @@ final class MemoryBytes: ByteStream {
 }
 
 /// How much a compressed file may grow: one that is made to fill a disk is noticed early.
-struct ExpansionLimit {
+struct ExpansionLimit: NamedFile {
     /// More than text of meters ever is compressed by.
     static let ratio: UInt64 = 300
     /// Up to here any ratio passes.
@@ -132,14 +139,9 @@ struct ExpansionLimit {
 
     /// - Throws: ``IntakeError/unsuitable(path:reason:)``.
     func check(_ expanded: UInt64) throws(IntakeError) {
-        guard expanded > ExpansionLimit.free else { return }
-        guard expanded <= ExpansionLimit.total,
-            expanded / max(1, compressed) <= ExpansionLimit.ratio
-        else {
-            throw .unsuitable(
-                path: name, reason: Phrase("This file unpacks to far more data than a table would.")
-            )
-        }
+        let isUsual: Bool = expanded <= Self.total && expanded / max(1, compressed) <= Self.ratio
+        guard expanded > Self.free, !isUsual else { return }
+        throw unsuitable(Phrase("This file unpacks to far more data than a table would."))
     }
 }
 
@@ -152,7 +154,7 @@ final class GzipBytes: ByteStream {
     init(_ file: OpenFile) throws(IntakeError) {
         guard let stream = gzopen(file.path, "rb") else { throw OpenFile.unreadable(file.name) }
         self.stream = stream
-        limit = ExpansionLimit(name: file.name, compressed: file.byteCount ?? 0)
+        limit = ExpansionLimit(name: file.name, compressed: file.byteCount)
     }
 
     deinit { gzclose(stream) }
@@ -166,8 +168,7 @@ final class GzipBytes: ByteStream {
         _ = gzerror(stream, &code)
         // A file that was cut off gives its beginning, and then this.
         guard count >= 0, code == Z_OK || code == Z_STREAM_END else {
-            throw .unsuitable(
-                path: limit.name, reason: Phrase("This file is damaged: download it again."))
+            throw limit.unsuitable(Phrase("This file is damaged: download it again."))
         }
         expanded += UInt64(count)
         try limit.check(expanded)

@@ -14,12 +14,10 @@ enum CodePage: String, CaseIterable {
         // No character of two bytes contains one below 0x40.
         let words: [[UInt8]] = bytes.prefix(2_048).split { $0 < 0x40 }
             .filter { String(validating: $0, as: UTF8.self) == nil }.prefix(40).map(Array.init)
+        let flows: [Vocabulary] = [.plainConsumption, .purchase, .outflow]
         func known(_ decode: ([UInt8]) -> String) -> Int {
             words.map { ColumnName([decode($0)]) }.count { word in
-                word.has(ColumnName.date)
-                    || [Vocabulary.plainConsumption, .purchase, .outflow].contains {
-                        $0.matches(word.folded)
-                    }
+                word.has(ColumnName.date) || flows.contains { $0.matches(word.folded) }
             }
         }
         let scores: [Int] = Self.allCases.map { page in

@@ -54,14 +54,13 @@ package struct DelimitedRecords: Sendable {
                 continue
             }
             var scan = DelimitedScan(buffer, from: position, separator: separator, isEnd: isEnd)
-            guard let outcome = scan.record() else { break }
-            switch outcome {
-            case .complete:
+            do {
+                guard try scan.read() else { break }
                 if !scan.isBlank { results.append(.success(scan.record(line: line))) }
                 position = scan.position
                 line += scan.lineBreaks
-            case .broken(let message):
-                results.append(.failure(RowProblem(line: line, message: message)))
+            } catch {
+                results.append(.failure(RowProblem(line: line, message: error.message)))
                 isSkipping = true
             }
         }

@@ -5,11 +5,6 @@ import Localization
 /// Works on bytes because CSV does: a combining accent after a comma makes another `Character` of
 /// it, and U+2028 is a newline to `Character` and not to CSV.
 struct DelimitedScan {
-    enum Outcome {
-        case complete
-        case broken(Phrase)
-    }
-
     private struct Field {
         var bytes: Range<Int>
         var isQuoted = false
@@ -22,68 +17,63 @@ struct DelimitedScan {
     private static let carriageReturn = UInt8(ascii: "\r")
 
     private let bytes: [UInt8]
-    private let start: Int
     private let separator: UInt8
     private let isEnd: Bool
     private var fields: [Field] = []
-    /// After ``record()``: the first byte behind the record.
+    /// After ``read()``: the first byte behind the record.
     private(set) var position: Int
     /// Line breaks passed, those inside quotation marks included.
     private(set) var lineBreaks = 0
 
     init(_ bytes: [UInt8], from start: Int, separator: UInt8, isEnd: Bool) {
         self.bytes = bytes
-        self.start = start
         self.separator = separator
         self.isEnd = isEnd
         position = start
         fields.reserveCapacity(8)
     }
 
-    /// Reads to the end of the record; nil when more bytes are needed to tell.
-    mutating func record() -> Outcome? {
-        let limit = start + DelimitedRecords.maximumRecordBytes
-        let outcome = scan(to: min(bytes.count, limit))
-        if outcome == nil, bytes.count >= limit {
-            return .broken(
-                Phrase("longer than {limit} bytes", ["limit": DelimitedRecords.maximumRecordBytes]))
-        }
-        return outcome
+    /// Reads to the end of the record; false when more bytes are needed to tell.
+    mutating func read() throws(ValueProblem) -> Bool {
+        let limit = position + DelimitedRecords.maximumRecordBytes
+        if try scan(to: min(bytes.count, limit)) { return true }
+        guard bytes.count >= limit else { return false }
+        throw ValueProblem(
+            Phrase("longer than {limit} bytes", ["limit": DelimitedRecords.maximumRecordBytes]))
     }
 
-    private mutating func scan(to end: Int) -> Outcome? {
+    private mutating func scan(to end: Int) throws(ValueProblem) -> Bool {
         // The end of the file ends a record only where the limit did not cut it off.
         let isEnd = isEnd && end == bytes.count
         while true {
-            let field: Field
             if position < end, bytes[position] == DelimitedScan.quote {
                 guard let quoted = quotedField(to: end) else {
-                    return isEnd ? .broken(Phrase("a quotation mark is never closed")) : nil
+                    guard isEnd else { return false }
+                    throw ValueProblem(Phrase("a quotation mark is never closed"))
                 }
-                field = quoted
+                fields.append(quoted)
             } else {
                 let first = position
                 // A quotation mark in the middle of a field is an inch, or a word in quotes.
                 while position < end, !isSpecial(bytes[position]) { position += 1 }
-                field = Field(bytes: first..<position)
+                fields.append(Field(bytes: first..<position))
             }
-            fields.append(field)
             guard fields.count <= DelimitedRecords.maximumColumns else {
-                return .broken(
+                throw ValueProblem(
                     Phrase("more than {limit} columns", ["limit": DelimitedRecords.maximumColumns]))
             }
-            guard position < end else { return isEnd ? .complete : nil }
-            switch bytes[position] {
-            case separator:
-                position += 1
-            case DelimitedScan.lineFeed:
-                return endRecord(after: 1)
-            case DelimitedScan.carriageReturn:
-                guard position + 1 < end else { return isEnd ? endRecord(after: 1) : nil }
-                return endRecord(after: bytes[position + 1] == DelimitedScan.lineFeed ? 2 : 1)
-            default:
-                return .broken(Phrase("text after a closing quotation mark"))
+            guard position < end else { return isEnd }
+            let mark: UInt8 = bytes[position]
+            position += 1
+            if mark == separator { continue }
+            guard isSpecial(mark) else {
+                throw ValueProblem(Phrase("text after a closing quotation mark"))
             }
+            lineBreaks += 1
+            if mark == DelimitedScan.lineFeed { return true }
+            guard position < end else { return isEnd }
+            if bytes[position] == DelimitedScan.lineFeed { position += 1 }
+            return true
         }
     }
 
@@ -109,12 +99,6 @@ struct DelimitedScan {
         return nil
     }
 
-    private mutating func endRecord(after count: Int) -> Outcome {
-        position += count
-        lineBreaks += 1
-        return .complete
-    }
-
     private func isSpecial(_ byte: UInt8) -> Bool {
         byte == separator || byte == DelimitedScan.lineFeed
             || byte == DelimitedScan.carriageReturn
@@ -135,22 +119,15 @@ struct DelimitedScan {
 
     /// A field that is not UTF-8 is Windows-1252, which Excel writes where nobody asks it for more.
     private func text(of field: Field) -> String {
-        guard field.isEscaped else { return DelimitedScan.text(bytes[field.bytes]) }
-        var plain: [UInt8] = []
-        var skipsNext = false
-        for byte in bytes[field.bytes] {
-            if skipsNext {
-                skipsNext = false
-                continue
+        var plain: ArraySlice<UInt8> = bytes[field.bytes]
+        if field.isEscaped {
+            var isFirstOfPair: Bool = false
+            plain = plain.filter { byte in
+                isFirstOfPair = byte == Self.quote && !isFirstOfPair
+                return !isFirstOfPair
             }
-            plain.append(byte)
-            skipsNext = byte == DelimitedScan.quote
         }
-        return DelimitedScan.text(plain[...])
-    }
-
-    private static func text(_ bytes: ArraySlice<UInt8>) -> String {
-        let plain: ArraySlice<UInt8> = withoutFormula(bytes)
+        plain = Self.withoutFormula(plain)
         return String(validating: plain, as: UTF8.self) ?? TextEncoding.windows1252(plain)
     }
 

@@ -45,23 +45,15 @@ final class GreenButtonFeed {
     private static let otherQuantities: Set<String> = ["5", "6", "23", "29", "33", "65", "80"]
     private static let textLimit: Int = 1_000
 
-    private let name: String
     private var entries: [Entry] = []
     private var entry: Entry = Entry()
     private var interval: Interval?
     private var text: String = ""
     private var count: Int = 0
 
-    private init(name: String) { self.name = name }
-
-    static func isFeed(_ start: [UInt8]) -> Bool {
-        guard start.prefix(8).contains(UInt8(ascii: "<")) else { return false }
-        return String(decoding: start.filter { $0 != 0 }, as: UTF8.self).contains("naesb.org/espi")
-    }
-
     /// The table as ``TableForm/workbook`` describes it.
-    static func table(of stream: some ByteStream, name: String) throws(IntakeError) -> [UInt8] {
-        let feed: GreenButtonFeed = GreenButtonFeed(name: name)
+    static func table(of file: TableFile) throws(IntakeError) -> [UInt8] {
+        let feed: GreenButtonFeed = .init()
         let reader: XMLReader = XMLReader()
         reader.begin = { [unowned reader] element, attributes in
             feed.begin(element, attributes, line: reader.line)
@@ -71,11 +63,9 @@ final class GreenButtonFeed {
             if feed.text.utf8.count < textLimit { feed.text += part.prefix(textLimit) }
         }
         reader.end = feed.end
-        guard try reader.read(stream) else { throw feed.damaged }
-        guard feed.count <= ConsumptionFile.rowLimit else {
-            throw .tooManyRows(name, limit: ConsumptionFile.rowLimit)
-        }
-        return try feed.rows()
+        guard try reader.read(file.stream()) else { throw file.damaged }
+        try file.check(rows: feed.count, limit: ConsumptionFile.rowLimit)
+        return try feed.rows(of: file)
     }
 
     /// The standard counts in UTC, but some utilities count on the local clock and do not say so.
@@ -91,10 +81,6 @@ final class GreenButtonFeed {
             time as UTC. Compare an hour with your utility’s website, and use its CSV if they \
             differ.
             """, ["time": zone.text(of: first.start)])
-    }
-
-    private var damaged: IntakeError {
-        .unsuitable(path: name, reason: Phrase("This file is damaged: save it again."))
     }
 
     // MARK: Elements
@@ -169,7 +155,7 @@ final class GreenButtonFeed {
         }
     }
 
-    private func rows() throws(IntakeError) -> [UInt8] {
+    private func rows(of file: TableFile) throws(IntakeError) -> [UInt8] {
         let points: Index = Index("UsagePoint", in: entries)
         let readings: Index = Index("MeterReading", in: entries)
         let types: Index = Index("ReadingType", in: entries)
@@ -183,16 +169,13 @@ final class GreenButtonFeed {
         let hasTariffs: Bool =
             tariffs.count > 1 && !tariffs.contains("0")
             && entries.allSatisfy { $0.intervals.allSatisfy { $0.seconds ?? 0 > 3_600 } }
-        var table: WorkbookText = WorkbookText()
-        let places: [Int] = statedColumns
-        table.addRow(places.map { Self.header[$0] }, line: 1)
         var blocks: [Block] = []
         for block in entries where !block.intervals.isEmpty {
             let series: Int? = readings.position([block.parent, block.link])
             let reading: Entry = if let series { readings.all[series] } else { block }
             let point: Int? = points.position([reading.parent, reading.link])
             let linked: Int? = types.position(reading.related)
-            guard linked != nil || types.all.isEmpty else { throw damaged }
+            guard linked != nil || types.all.isEmpty else { throw file.damaged }
             let type: [String: String] =
                 if let linked { types.all[linked].facts } else { block.facts }
             guard !Self.otherQuantities.contains(type["uom", default: ""]) else { continue }
@@ -204,7 +187,10 @@ final class GreenButtonFeed {
             ]
             blocks.append((labels, type, block.intervals))
         }
-        for (labels, type, intervals) in try readingCounters(blocks) {
+        var table: WorkbookText = .init()
+        let places: [Int] = statedColumns
+        table.addRow(places.map { Self.header[$0] }, line: 1)
+        for (labels, type, intervals) in try increases(blocks, of: file) {
             for interval in Self.withAutumnHour(intervals) {
                 let cells: [String] = labels + Self.cells(interval, type, isLocal: isLocal)
                 table.addRow(places.map { cells[$0] }, line: interval.line)
@@ -269,7 +255,7 @@ final class GreenButtonFeed {
     }
 
     /// A site that has only a register gets its increases.
-    private func readingCounters(_ blocks: [Block]) throws(IntakeError) -> [Block] {
+    private func increases(_ blocks: [Block], of file: TableFile) throws(IntakeError) -> [Block] {
         let served: Set<String> = .init(
             blocks.filter { ["Import", "Net"].contains($0.labels[1]) }.map { $0.labels[0] })
         func isNeeded(_ block: Block) -> Bool {
@@ -285,13 +271,7 @@ final class GreenButtonFeed {
             for (old, new) in zip(counts, counts.dropFirst()) {
                 guard let from = UInt64(old.interval.value), let to = UInt64(new.interval.value),
                     from <= to
-                else {
-                    throw .unsuitable(
-                        path: name,
-                        reason: Phrase(
-                            "the counter is lower than in line {line}",
-                            ["line": String(old.interval.line)]))
-                }
+                else { throw file.unsuitable(SiteRows.fall(since: old.interval.line)) }
                 rises.append(
                     Interval(
                         line: new.interval.line, start: old.end, seconds: new.end - old.end,

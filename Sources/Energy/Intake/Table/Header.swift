@@ -2,35 +2,22 @@
 struct Header: Sendable {
     /// Names as the file writes them.
     let names: [String]
-    private let places: [String: Int]
-    private let repeated: Set<String>
+    private let keys: [String]
 
     init(_ record: TableRecord) {
         names = record.fields.map { $0.trimmed }
-        var places: [String: Int] = [:]
-        var repeated: Set<String> = []
-        for (place, name) in names.enumerated() where !name.isEmpty {
-            if places.updateValue(place, forKey: name.lowercased()) != nil {
-                repeated.insert(name.lowercased())
-            }
-        }
-        (self.places, self.repeated) = (places, repeated)
+        keys = names.map { $0.lowercased() }
     }
 
-    func contains(_ name: String) -> Bool { places[name.lowercased()] != nil }
+    func contains(_ name: String) -> Bool { keys.contains(name.lowercased()) }
 
     /// Where a column stands; nil when the file lacks it.
     ///
     /// - Throws: ``IntakeError/duplicateColumn(_:)``: which of the two is meant is not guessed.
     func place(of name: String) throws(IntakeError) -> Int? {
-        guard !repeated.contains(name.lowercased()) else { throw .duplicateColumn(name) }
-        return places[name.lowercased()]
-    }
-
-    /// - Throws: ``IntakeError/missingColumns(_:layout:)`` with all that are missing.
-    func require(_ wanted: [String], layout: String) throws(IntakeError) {
-        let missing = wanted.filter { !contains($0) }
-        guard missing.isEmpty else { throw .missingColumns(missing, layout: layout) }
+        let first: Int? = keys.firstIndex(of: name.lowercased())
+        guard first == keys.lastIndex(of: name.lowercased()) else { throw .duplicateColumn(name) }
+        return first
     }
 }
 

@@ -1,5 +1,4 @@
 import Foundation
-import Localization
 import Primitives
 
 /// Converts the XML of electricity markets (ebIX, SDAT, CIM) to a table with a row for each
@@ -56,7 +55,7 @@ final class IntervalDocument {
 
     /// The table as ``TableForm/workbook`` describes it. Nil for other files, and unless every
     /// series states its times and its direction.
-    static func table(of stream: some ByteStream, name: String) throws(IntakeError) -> [UInt8]? {
+    static func table(of file: TableFile) throws(IntakeError) -> [UInt8]? {
         let document: IntervalDocument = IntervalDocument()
         document.table.addRow(["site", "flow", "start", "end", "value", "unit"], line: 1)
         let reader: XMLReader = XMLReader()
@@ -68,20 +67,10 @@ final class IntervalDocument {
             if document.text.utf8.count < textLimit { document.text += part.prefix(textLimit) }
         }
         reader.end = { _ in document.end() }
-        guard try reader.read(stream) || document.count == 0 else {
-            throw .unsuitable(path: name, reason: Phrase("This file is damaged: save it again."))
-        }
-        guard document.count <= ConsumptionFile.rowLimit else {
-            throw .tooManyRows(name, limit: ConsumptionFile.rowLimit)
-        }
+        guard try reader.read(file.stream()) || document.count == 0 else { throw file.damaged }
+        try file.check(rows: document.count, limit: ConsumptionFile.rowLimit)
         let isComplete: Bool = document.count > 0 && document.table.rowCount == document.count + 1
         return document.isUnderstood && isComplete ? document.table.bytes : nil
-    }
-
-    static func mayBegin(with start: [UInt8]) -> Bool {
-        guard start.prefix(8).contains(UInt8(ascii: "<")) else { return false }
-        let text: String = String(decoding: start.filter { $0 != 0 }, as: UTF8.self)
-        return text.lowercased().contains("resolution")
     }
 
     private func begin(_ element: String, _ attributes: [String: String], line: Int) {

@@ -1,5 +1,3 @@
-import Localization
-
 /// A small table whose cells are found by the names of their columns, such as one of programmes.
 package struct NamedTable: RowLayout {
     /// The cells of one line.
@@ -42,11 +40,7 @@ package struct NamedTable: RowLayout {
         of file: TableFile, requiring required: [String], freeText: String? = nil
     ) throws -> [Row] {
         var rows = try RowFile(file, batchSize: rowLimit + 1) { header throws(IntakeError) in
-            let keys = header.fields.map(\.nameKey)
-            let missing = required.filter { !keys.contains($0.nameKey) }
-            guard missing.isEmpty else {
-                throw .missingColumns(missing, layout: required.joined(separator: ","))
-            }
+            let keys = try header.keys(requiring: required)
             var seen: Set<String> = []
             if let twice = keys.first(where: { !$0.isEmpty && !seen.insert($0).inserted }) {
                 throw .duplicateColumn(twice)
@@ -54,11 +48,7 @@ package struct NamedTable: RowLayout {
             return NamedTable(keys: keys, freeText: freeText.flatMap { keys.firstIndex(of: $0) })
         }
         let items = try rows.nextBatch() ?? []
-        guard items.count <= rowLimit else {
-            throw IntakeError.unsuitable(
-                path: file.name,
-                reason: Phrase("This file has over {limit} rows.", ["limit": rowLimit]))
-        }
+        try file.check(rows: items.count, limit: rowLimit)
         return try items.map { try $0.get() }
     }
 

@@ -18,14 +18,11 @@ package struct RowFile<Layout: RowLayout> {
     private let batchSize: Int
     private var layout: Layout?
     private let makeLayout: @Sendable (TableRecord) throws(IntakeError) -> Layout
-    private var waiting: [Item] = []
-    /// How many of `waiting` are handed out already.
-    private var taken = 0
-    private var isFinished = false
-    /// Rows above the header, such as a title, that were taken for none; what the likeliest of them
-    /// lacks.
-    private var titles = 0
-    private var closest: IntakeError?
+    private var waiting: ArraySlice<Item> = []
+    /// Rows above the header, such as a title, that were taken for none; each with the number of
+    /// columns that it lacks.
+    private var titles: [(error: IntakeError, missing: Int)] = []
+    private var closest: IntakeError { titles.min { $0.missing < $1.missing }?.error ?? .empty }
     /// The header's line and columns, once it was read.
     package private(set) var header: (line: Int, columns: Int)?
     private static var mostTitles: Int { 8 }
@@ -50,38 +47,24 @@ package struct RowFile<Layout: RowLayout> {
     ///
     /// - Throws: ``IntakeError``; ``IntakeError/empty`` when there was no header at all.
     package mutating func nextBatch() throws(IntakeError) -> [Item]? {
-        while waiting.count - taken < batchSize, !isFinished {
-            waiting.removeFirst(taken)
-            taken = 0
-            if let found = try records.next() {
-                for result in found { try take(result) }
-            } else {
-                isFinished = true
-                guard layout != nil else { throw closest ?? .empty }
-            }
+        while waiting.count < batchSize, let found = try records.next() {
+            for result in found { try take(result) }
         }
-        guard taken < waiting.count else { return nil }
-        let batch = Array(waiting[taken...].prefix(batchSize))
-        taken += batch.count
-        return batch
+        guard layout != nil else { throw closest }
+        defer { waiting = waiting.dropFirst(batchSize) }
+        return waiting.isEmpty ? nil : Array(waiting.prefix(batchSize))
     }
 
-    private mutating func take(
-        _ result: Result<TableRecord, RowProblem>
-    ) throws(IntakeError) {
-        switch result {
-        case .success(let record):
-            guard !record.isEmpty else { return }
-            guard let layout else { return try takeHeader(record) }
-            guard !layout.isRemark(record) else { return }
-            do throws(RowProblem) {
-                waiting.append(.success(try layout.row(from: record)))
-            } catch {
-                waiting.append(.failure(error))
-            }
-        case .failure(let problem):
-            guard layout != nil else { throw .brokenHeader(problem) }
-            waiting.append(.failure(problem))
+    private mutating func take(_ result: Result<TableRecord, RowProblem>) throws(IntakeError) {
+        if case .success(let record) = result, record.isEmpty { return }
+        guard let layout else {
+            return try takeHeader(result.mapError(IntakeError.brokenHeader).get())
+        }
+        do throws(RowProblem) {
+            let record: TableRecord = try result.get()
+            if !layout.isRemark(record) { waiting.append(.success(try layout.row(from: record))) }
+        } catch {
+            waiting.append(.failure(error))
         }
     }
 
@@ -91,12 +74,8 @@ package struct RowFile<Layout: RowLayout> {
             header = (record.line, record.fields.count)
         } catch {
             guard case .missingColumns(let missing, _) = error else { throw error }
-            if case .missingColumns(let least, _) = closest, least.count <= missing.count {
-            } else {
-                closest = error
-            }
-            titles += 1
-            if titles > Self.mostTitles { throw closest ?? error }
+            titles.append((error, missing.count))
+            if titles.count > Self.mostTitles { throw closest }
         }
     }
 }
@@ -112,7 +91,7 @@ extension RowFile where Layout == DeviceLayout {
     package static func devices(
         _ file: TableFile, batchSize: Int, readsClients: Bool = false
     ) throws(IntakeError) -> RowFile {
-        let order = try DateOrder.shown(inDevicesOf: file)
+        let order = try DeviceLayout.dateOrder(in: file)
         return try RowFile(file, batchSize: batchSize) { header throws(IntakeError) in
             try DeviceLayout(header: header, dates: order, readsClients: readsClients)
         }

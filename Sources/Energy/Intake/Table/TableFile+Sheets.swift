@@ -31,7 +31,7 @@ extension TableFile {
     }
 
     /// Adds the first of some shapes that exclude each other.
-    private mutating func apply(_ found: (any TableShape)?...) {
+    mutating func apply(_ found: (any TableShape)?...) {
         shapes += found.compactMap(\.self).prefix(1)
     }
 
@@ -51,10 +51,16 @@ extension TableFile {
             return true
         }
         let likely: [String] = fitting.filter { !isDoubtful(ColumnName([$0])) }
-        guard fitting.count < 2, likely == fitting else {
-            throw .question(.sheet(among: fitting, likely: likely.count == 1 ? likely[0] : nil))
+        if fitting.count < 2, likely == fitting {
+            return try opening(sheet: fitting.first).reshaped(options)
         }
-        return try opening(sheet: fitting.first).reshaped(options)
+        let list: PhraseValue = .quoted(fitting)
+        throw .ask(
+            fitting.count > 1
+                ? Phrase("Several sheets have dated values: {sheets}.", ["sheets": list])
+                : Phrase("The name of the sheet {sheet} suggests other values.", ["sheet": list]),
+            Phrase("Choose a sheet only if it has the measured electricity that you mean."),
+            remedy: .choose([.init(.sheet, likely.count == 1 ? likely[0] : nil, among: fitting)]))
     }
 
     /// Another sheet of the same workbook. A file that is no workbook stays as it is.
@@ -63,8 +69,7 @@ extension TableFile {
         var table: TableFile = self
         table.isSheetChosen = true
         guard wanted != sheet else { return table }
-        let text: (sheet: String, bytes: [UInt8]) = try workbook.text(ofSheet: wanted)
-        table.content = .workbook(sheet: text.sheet, text.bytes)
+        table.content = try workbook.content(ofSheet: wanted)
         table.shapes = []
         return table
     }
@@ -73,12 +78,12 @@ extension TableFile {
         // A sheet whose periods are unclear gets its own message once it is chosen.
         guard let records = try? reshaped(options).head() else { return true }
         guard CalendarColumns(records) == nil else { return true }
-        guard let head = TableHead(Array(records.prefix(TableHead.limit))) else { return false }
-        return head.columns.contains { $0.isMostly($0.times, of: head.rowCount) }
+        guard let head = TableHead(records) else { return false }
+        return head.columns.contains { $0.isMostly($0.times) }
             && head.columns.contains {
                 // The values may start further down.
-                $0.name.statesUnit && $0.blanks == head.rowCount
-                    || $0.isMostly($0.numbers, of: head.rowCount) && $0.times < $0.numbers
+                $0.name.statesUnit && $0.filled == 0
+                    || $0.isNumeric && $0.times < $0.numbers
                         && $0.name.meaning(hasEnergyUnit: $0.name.statesUnit) != .noEnergy
             }
     }

@@ -4,7 +4,7 @@ package import Localization
 /// or not, or a workbook.
 ///
 /// The table can be read several times: what its columns mean often shows only at its end.
-package struct TableFile: Sendable {
+package struct TableFile: NamedFile, Sendable {
     enum Content: Sendable {
         case plain(OpenFile)
         case gzip(OpenFile)
@@ -19,7 +19,7 @@ package struct TableFile: Sendable {
     /// As people named it.
     package let name: String
     var content: Content
-    let form: TableForm
+    private(set) var form: TableForm = .workbook
     /// Size on the disk; nil where it is not read from there.
     package let byteCount: UInt64?
     /// Applied in this order while the table is read.
@@ -42,59 +42,59 @@ package struct TableFile: Sendable {
         name = path
         byteCount = file.byteCount
         isSheetChosen = sheet != nil
-        var workbook: Workbook?
-        content = try TableFile.content(of: file, sheet: sheet, &workbook).converted(name: path)
-        self.workbook = workbook
-        form = try TableFile.form(of: content, name: path)
+        let start: [UInt8] = try file.read(at: 0)
+        content = start.starts(with: FileKind.gzip) ? .gzip(file) : .plain(file)
+        if start.starts(with: FileKind.zip) { content = try unzip(file, sheet: sheet) }
+        try findForm()
     }
 
     /// A table that is in memory as text.
     package init(name: String = "the table", bytes: [UInt8]) throws(IntakeError) {
         self.name = name
         byteCount = nil
-        content = try Content.memory(bytes).converted(name: name)
-        form = try TableFile.form(of: content, name: name)
+        content = .memory(bytes)
+        try findForm()
     }
 
     /// Its records from the beginning.
-    package func records() throws(IntakeError) -> TableRecords {
-        TableRecords(try content.stream(), form: form, name: name, shapes: shapes)
-    }
+    package func records() throws(IntakeError) -> TableRecords { try TableRecords(self) }
 
-    /// Calls `body` for each record below a line that is not blank, until it returns false.
-    func forEachRecord(below line: Int, _ body: (TableRecord) -> Bool) throws(IntakeError) {
+    /// Returns false to stop.
+    typealias RecordVisitor = (TableRecord) throws(IntakeError) -> Bool
+
+    /// Calls `body` for each record below a line that is not blank.
+    func forEachRecord(below line: Int, _ body: RecordVisitor) throws(IntakeError) {
         var records = try records()
         while let found = try records.next() {
             for case .success(let record) in found where record.line > line && !record.isEmpty {
-                if !body(record) { return }
+                if try !body(record) { return }
             }
         }
     }
 
-    private static func form(
-        of content: Content, name: String
-    ) throws(IntakeError) -> TableForm {
-        if case .workbook = content { return .workbook }
-        if case .feed = content { return .workbook }
-        let start = try content.stream().read()
-        if let reason = FileKind.reason(notText: start) {
-            throw .unsuitable(path: name, reason: reason)
+    /// Converts XML to a table, or finds out how a text is written.
+    private mutating func findForm() throws(IntakeError) {
+        let start: [UInt8] = try stream().read()
+        let isXML: Bool = start.prefix(8).contains(UInt8(ascii: "<"))
+        let markup: String = isXML ? .init(decoding: start.filter { $0 != 0 }, as: UTF8.self) : ""
+        if markup.contains("naesb.org/espi") {
+            content = .feed(try GreenButtonFeed.table(of: self))
+        } else if markup.lowercased().contains("resolution"),
+            let table = try IntervalDocument.table(of: self)
+        {
+            content = .feed(table)
+        } else if workbook == nil {
+            if let reason = FileKind.reason(notText: start) { throw unsuitable(reason) }
+            form = TableForm(start: start)
         }
-        return TableForm(start: start)
     }
 
-    private static func content(
-        of file: OpenFile, sheet: String?, _ workbook: inout Workbook?
-    ) throws(IntakeError) -> Content {
-        let start = try file.read(at: 0)
-        if start.starts(with: FileKind.gzip) { return .gzip(file) }
-        guard start.starts(with: FileKind.zip) else { return .plain(file) }
+    private mutating func unzip(_ file: OpenFile, sheet: String?) throws(IntakeError) -> Content {
         let members = try ZipArchive(file).members()
         if members.contains(where: { $0.name == "xl/workbook.xml" }) {
             let book = Workbook(file, members)
             workbook = book
-            let text = try book.text(ofSheet: sheet)
-            return .workbook(sheet: text.sheet, text.bytes)
+            return try book.content(ofSheet: sheet)
         }
         let tables = members.filter { member in
             // What macOS adds, and folders.
@@ -102,30 +102,16 @@ package struct TableFile: Sendable {
                 && !member.name.split(separator: "/").contains { $0.hasPrefix(".") }
         }
         guard let only = tables.first, tables.count == 1 else {
-            throw .unsuitable(
-                path: file.name,
-                reason: Phrase(
+            throw file.unsuitable(
+                Phrase(
                     "This file is an archive with {files} files in it: unpack it, and give one.",
                     ["files": tables.count]))
         }
         return .member(file, only)
     }
-}
-
-extension TableFile.Content {
-    fileprivate func converted(name: String) throws(IntakeError) -> Self {
-        let start: [UInt8] = try stream().read()
-        if GreenButtonFeed.isFeed(start) {
-            return .feed(try GreenButtonFeed.table(of: stream(), name: name))
-        }
-        guard IntervalDocument.mayBegin(with: start),
-            let table = try IntervalDocument.table(of: stream(), name: name)
-        else { return self }
-        return .feed(table)
-    }
 
     func stream() throws(IntakeError) -> any ByteStream {
-        switch self {
+        switch content {
         case .plain(let file): PlainBytes(file)
         case .gzip(let file): try GzipBytes(file)
         case .member(let file, let member): try ZipMemberBytes(file, member)
@@ -135,12 +121,12 @@ extension TableFile.Content {
 }
 
 /// The records of a table, some at a time.
-package struct TableRecords {
+package struct TableRecords: NamedFile {
     /// The longest stretch without a row, such as one endless line or only blank ones.
     private static let gapLimit = 16 * 1_024 * 1_024
 
     private let stream: any ByteStream
-    private let name: String
+    let name: String
     private var shapes: [any TableShape]
     private var gap = 0
     private var records: DelimitedRecords
@@ -148,13 +134,13 @@ package struct TableRecords {
     private var skippedLines: Int
     private var isFinished = false
 
-    init(_ stream: any ByteStream, form: TableForm, name: String, shapes: [any TableShape]) {
-        self.shapes = shapes
-        self.stream = stream
-        self.name = name
-        records = DelimitedRecords(separator: form.separator)
-        skippedLines = form.skippedLines
-        transcoder = Transcoder(form.encoding)
+    init(_ file: TableFile) throws(IntakeError) {
+        shapes = file.shapes
+        stream = try file.stream()
+        name = file.name
+        records = DelimitedRecords(separator: file.form.separator)
+        skippedLines = file.form.skippedLines
+        transcoder = Transcoder(file.form.encoding)
     }
 
     /// Bytes of the file that were read so far.
@@ -170,8 +156,7 @@ package struct TableRecords {
         if isFinished { found += records.finish() }
         gap = found.isEmpty ? gap + chunk.count : 0
         guard gap <= TableRecords.gapLimit else {
-            throw .unsuitable(
-                path: name, reason: Phrase("This file has 16 MB without a row: it may be damaged."))
+            throw unsuitable(Phrase("This file has 16 MB without a row: it may be damaged."))
         }
         if skippedLines > 0, !found.isEmpty {
             found.removeFirst(skippedLines)
@@ -208,19 +193,17 @@ extension TableFile {
         let title = TableFile.reasonHeader.text(in: language ?? .plain)
         var text = "\u{FEFF}"
         var header = header
-        var records = try records()
-        while let found = try records.next() {
-            for case .success(let record) in found where !record.isEmpty {
-                let known = header ?? (record.line, record.fields.count)
-                header = known
-                let isHeader = record.line <= known.line
-                guard isHeader || reasons[record.line] != nil else { continue }
-                var fields = record.fields
-                while fields.count < known.columns { fields.append("") }
-                let isLast = record.line == known.line
-                fields.append(reasons[record.line] ?? (isLast ? title : ""))
-                text += DelimitedText.line(fields.map(DelimitedText.guarded), separator: separator)
-            }
+        try forEachRecord(below: 0) { record in
+            let known = header ?? (record.line, record.fields.count)
+            header = known
+            let isHeader = record.line <= known.line
+            guard isHeader || reasons[record.line] != nil else { return true }
+            var fields = record.fields
+            while fields.count < known.columns { fields.append("") }
+            let isLast = record.line == known.line
+            fields.append(reasons[record.line] ?? (isLast ? title : ""))
+            text += DelimitedText.line(fields.map(DelimitedText.guarded), separator: separator)
+            return true
         }
         return text
     }

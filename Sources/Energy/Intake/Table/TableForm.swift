@@ -1,36 +1,27 @@
 /// How a table of text is written: its letters and what stands between its columns.
 struct TableForm: Equatable {
-    static let separators = [
-        UInt8(ascii: ","), UInt8(ascii: ";"), UInt8(ascii: "\t"), UInt8(ascii: "|"),
-    ]
+    static let separators: [UInt8] = Array(",;\t|".utf8)
 
     /// Rows of a workbook.
     static let workbook = TableForm(separator: WorkbookText.separator)
 
-    let encoding: TextEncoding
+    private(set) var encoding: TextEncoding = .utf8
     let separator: UInt8
     /// A line `sep=;` before the table, which Excel understands.
-    let skippedLines: Int
+    private(set) var skippedLines: Int = 0
 
     /// Whether numbers are most likely written as programs do, with a point before a fraction.
     ///
     /// Semicolons and tabs come from spreadsheets, which write as their user's country does.
     var isByProgram: Bool { self == .workbook || separator == UInt8(ascii: ",") }
 
-    private init(separator: UInt8) {
-        encoding = .utf8
-        self.separator = separator
-        skippedLines = 0
-    }
+    private init(separator: UInt8) { self.separator = separator }
 
     /// By the first bytes of a file.
     init(start bytes: [UInt8]) {
         encoding = TextEncoding(start: bytes)
         var transcoder = Transcoder(encoding)
-        var text = transcoder.utf8(bytes, isEnd: false)
-        if text.starts(with: [0xEF, 0xBB, 0xBF]) {
-            text.removeFirst(3)
-        }
+        let text = Array(transcoder.utf8(bytes, isEnd: false).trimmingPrefix([0xEF, 0xBB, 0xBF]))
         let first = text.prefix { $0 != UInt8(ascii: "\n") && $0 != UInt8(ascii: "\r") }
         let told = String(decoding: first, as: UTF8.self).lowercased()
         if told.hasPrefix("sep="), let mark = first.dropFirst(4).first, first.count == 5 {
@@ -38,7 +29,6 @@ struct TableForm: Equatable {
             skippedLines = 1
         } else {
             separator = TableForm.separator(of: text)
-            skippedLines = 0
         }
     }
 

@@ -1,20 +1,13 @@
 import Localization
-import Primitives
 
 /// One row of a table as its file has it.
 package struct TableRecord: Hashable, Sendable {
     /// Line in the file on which the row begins, from 1; in a workbook the row's number.
     package let line: Int
     /// The fields, unquoted.
-    package let fields: [String]
+    package internal(set) var fields: [String]
     /// From 0, if a ``TableShape`` made several records of one row.
-    let part: Int
-
-    package init(line: Int, fields: [String], part: Int = 0) {
-        self.part = part
-        self.line = line
-        self.fields = fields
-    }
+    var part: Int = 0
 
     /// Line in the file on which the row ends: a quoted field may have several.
     var lastLine: Int {
@@ -27,9 +20,8 @@ package struct TableRecord: Hashable, Sendable {
     func check(columns: Int) throws(RowProblem) {
         let extra = fields.dropFirst(columns)
         guard fields.count >= columns, extra.allSatisfy({ $0.trimmed.isEmpty }) else {
-            throw RowProblem(
-                line: line,
-                message: Phrase(
+            throw problem(
+                Phrase(
                     "{count} column where the header has {expected}",
                     plural: "{count} columns where the header has {expected}", count: fields.count,
                     ["expected": columns]))
@@ -46,7 +38,31 @@ package struct TableRecord: Hashable, Sendable {
         column.flatMap { fields.indices.contains($0) ? fields[$0].trimmed : nil } ?? ""
     }
 
-    var isTotal: Bool { ColumnName(fields).isTotal }
+    func problem(_ message: Phrase, column: String? = nil) -> RowProblem {
+        RowProblem(line: line, column: column, message: message)
+    }
+
+    /// Reads a cell, and reports its problem under the name of its column.
+    func value<Value>(
+        _ column: Int?, named name: String, _ read: (String) throws(ValueProblem) -> Value
+    ) throws(RowProblem) -> Value {
+        do { return try read(text(column)) } catch { throw problem(error.message, column: name) }
+    }
+
+    /// The ``Swift/String/nameKey`` of each name in a header.
+    func keys(requiring required: [String]) throws(IntakeError) -> [String] {
+        let keys: [String] = fields.map(\.nameKey)
+        let missing: [String] = required.filter { !keys.contains($0.nameKey) }
+        if missing.isEmpty { return keys }
+        throw .missingColumns(missing, layout: required.joined(separator: ","))
+    }
+
+    /// Whether all cells but the first are blank.
+    var isTitle: Bool { fields.dropFirst().allSatisfy(\.trimmed.isEmpty) }
+
+    /// The words of all cells.
+    var name: ColumnName { ColumnName(fields) }
+    var isTotal: Bool { name.isTotal }
 
     /// Spreadsheets leave such rows behind: nothing but separators.
     var isEmpty: Bool { fields.allSatisfy { $0.trimmed.isEmpty } }

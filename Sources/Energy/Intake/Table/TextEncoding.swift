@@ -7,42 +7,30 @@ enum TextEncoding: Equatable {
 
     /// By the first bytes of a file: the mark, or every second byte being zero as in Latin text.
     init(start bytes: [UInt8]) {
-        if bytes.starts(with: [0xFF, 0xFE]) {
-            self = .utf16(isBigEndian: false)
-        } else if bytes.starts(with: [0xFE, 0xFF]) {
-            self = .utf16(isBigEndian: true)
+        let sample = bytes.prefix(512)
+        let most = sample.count / 2 * 3 / 4
+        let areZeros: [Bool] = [0, 1].map { parity in
+            sample.indices.count { $0 % 2 == parity && sample[$0] == 0 } > most
+        }
+        if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
+            self = .utf16(isBigEndian: bytes[0] == 0xFE)
+        } else if most > 0, areZeros[0] != areZeros[1] {
+            self = .utf16(isBigEndian: areZeros[0])
         } else {
-            let sample = bytes.prefix(512)
-            let zeros = { (parity: Int) in
-                sample.indices.count { $0 % 2 == parity && sample[$0] == 0 }
-            }
-            let most = sample.count / 2 * 3 / 4
-            if most > 0, zeros(1) > most, zeros(0) <= most {
-                self = .utf16(isBigEndian: false)
-            } else if most > 0, zeros(0) > most, zeros(1) <= most {
-                self = .utf16(isBigEndian: true)
-            } else if let page = CodePage(start: bytes) {
-                self = .codePage(page)
-            } else {
-                self = .utf8
-            }
+            self = CodePage(start: bytes).map(Self.codePage) ?? .utf8
         }
     }
 
     /// Windows-1252 as the Encoding Standard has it: every byte is a character.
     static func windows1252(_ bytes: some Sequence<UInt8>) -> String {
-        var text = String.UnicodeScalarView()
-        for byte in bytes {
-            let value =
-                (0x80..<0xA0).contains(byte)
-                ? high1252[Int(byte - 0x80)] : UInt32(byte)
-            text.append(Unicode.Scalar(value) ?? "\u{FFFD}")
+        let units: [UInt16] = bytes.map {
+            (0x80..<0xA0).contains($0) ? high1252[Int($0 - 0x80)] : UInt16($0)
         }
-        return String(text)
+        return String(decoding: units, as: UTF16.self)
     }
 
     /// What stands at 0x80 to 0x9F.
-    private static let high1252: [UInt32] = [
+    private static let high1252: [UInt16] = [
         0x20AC, 0x81, 0x201A, 0x192, 0x201E, 0x2026, 0x2020, 0x2021, 0x2C6, 0x2030, 0x160, 0x2039,
         0x152, 0x8D, 0x17D, 0x8F, 0x90, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014,
         0x2DC, 0x2122, 0x161, 0x203A, 0x153, 0x9D, 0x17E, 0x178,

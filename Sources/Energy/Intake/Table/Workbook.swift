@@ -1,15 +1,7 @@
-import Foundation
 import Localization
 
 /// A workbook of Excel's present format (ECMA-376): an archive of XML.
 struct Workbook {
-    private struct Sheet {
-        let name: String
-        /// The relation that names its file.
-        let relation: String
-        let isHidden: Bool
-    }
-
     /// Most text of a sheet that is held: ten times what a year of hours of 100 devices has.
     private static let textLimit = 512 * 1_024 * 1_024
 
@@ -32,31 +24,29 @@ struct Workbook {
     /// The rows of a sheet as text that ``WorkbookText/form`` describes.
     ///
     /// - Parameter wanted: the sheet's name; else the first visible sheet with a table in it.
-    func text(ofSheet wanted: String?) throws(IntakeError) -> (sheet: String, bytes: [UInt8]) {
-        var first: (sheet: String, bytes: [UInt8])?
+    func content(ofSheet wanted: String?) throws(IntakeError) -> TableFile.Content {
+        var first: TableFile.Content?
         try forEachTable(named: wanted, rowLimit: .max) { sheet, bytes in
-            first = (sheet, bytes)
+            first = .workbook(sheet: sheet, bytes)
             return false
         }
         if let first { return first }
-        throw .unsuitable(
-            path: file.name, reason: Phrase("This file has no visible sheet with a table in it."))
+        throw file.unsuitable(Phrase("This file has no visible sheet with a table in it."))
     }
 
     /// Calls `body` with the first rows of each visible sheet, until it returns false.
     func forEachTable(
         named wanted: String?, rowLimit: Int, _ body: (String, [UInt8]) -> Bool
     ) throws(IntakeError) {
-        var sheets: [Sheet] = []
+        var sheets: [(name: String, relation: String, isHidden: Bool)] = []
         var isFrom1904 = false
         try read("xl/workbook.xml") { name, attributes in
             switch name {
             case "sheet":
-                sheets.append(
-                    Sheet(
-                        name: attributes["name"] ?? "",
-                        relation: attributes.first { $0.key.hasSuffix(":id") }?.value ?? "",
-                        isHidden: attributes["state", default: "visible"] != "visible"))
+                // A relation names the sheet's file.
+                let relation: String = attributes.first { $0.key.hasSuffix(":id") }?.value ?? ""
+                let isHidden: Bool = attributes["state", default: "visible"] != "visible"
+                sheets.append((attributes["name", default: ""], relation, isHidden))
             case "workbookPr": isFrom1904 = ["1", "true"].contains(attributes["date1904"])
             default: break
             }
@@ -73,9 +63,8 @@ struct Workbook {
             let exact = sheets.filter { $0.name == wanted }
             sheets = exact.isEmpty ? sheets.filter { $0.name.nameKey == wanted.nameKey } : exact
             guard !sheets.isEmpty else {
-                throw .unsuitable(
-                    path: file.name,
-                    reason: Phrase(
+                throw file.unsuitable(
+                    Phrase(
                         "This file has no sheet “{sheet}”; it has {sheets}.",
                         ["sheet": wanted.cell, "sheets": PhraseValue.user(names)]))
             }
@@ -83,13 +72,13 @@ struct Workbook {
         let styles = try WorkbookStyles(self, isFrom1904: isFrom1904)
         let strings = try sharedStrings()
         var seen: Set<String> = []
-        for sheet in sheets where wanted != nil || !sheet.isHidden {
-            guard let target = targets[sheet.relation] else { continue }
+        for (name, relation, isHidden) in sheets where wanted != nil || !isHidden {
+            guard let target = targets[relation] else { continue }
             let path = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/\(target)"
             // Many sheets could name one large part.
             guard seen.insert(path).inserted else { continue }
             let text = try rows(of: path, limit: rowLimit, strings: strings, styles: styles)
-            if text.isTable, !body(sheet.name, text.bytes) { return }
+            if text.isTable, !body(name, text.bytes) { return }
         }
     }
 
@@ -104,10 +93,7 @@ struct Workbook {
 
     private func read(_ part: String, by reader: XMLReader) throws(IntakeError) {
         guard let member = members[part] else { return }
-        guard try reader.read(ZipMemberBytes(file, member)) else {
-            throw .unsuitable(
-                path: file.name, reason: Phrase("This file is damaged: save it again."))
-        }
+        guard try reader.read(ZipMemberBytes(file, member)) else { throw file.damaged }
     }
 
     /// Texts that cells refer to by number.
@@ -124,7 +110,7 @@ struct Workbook {
         }
         func count(_ bytes: Int) {
             byteCount += bytes
-            if byteCount > Workbook.textLimit { reader.stop() }
+            if byteCount > Self.textLimit { reader.stop(throwing: file.unsuitable(Self.tooLarge)) }
         }
         reader.text = { part in
             guard isText else { return }
@@ -140,9 +126,6 @@ struct Workbook {
             isText = false
         }
         try read("xl/sharedStrings.xml", by: reader)
-        guard byteCount <= Workbook.textLimit else {
-            throw .unsuitable(path: file.name, reason: Workbook.tooLarge)
-        }
         return strings
     }
 
@@ -150,8 +133,7 @@ struct Workbook {
         of part: String, limit: Int, strings: [String], styles: WorkbookStyles
     ) throws(IntakeError) -> WorkbookText {
         var text = WorkbookText()
-        var cell = WorkbookCell()
-        var problem: Phrase?
+        var cell = WorkbookCell([:])
         let reader = XMLReader()
         reader.begin = { name, attributes in
             switch name {
@@ -163,8 +145,7 @@ struct Workbook {
         }
         func checkRow(adding bytes: Int) {
             guard text.rowByteCount + bytes > DelimitedRecords.maximumRecordBytes else { return }
-            problem = Workbook.longRow
-            reader.stop()
+            reader.stop(throwing: file.unsuitable(Self.longRow))
         }
         reader.text = { part in
             guard cell.isValue else { return }
@@ -177,26 +158,23 @@ struct Workbook {
             case "c":
                 let column = cell.column ?? text.nextColumn
                 guard column < DelimitedRecords.maximumColumns else {
-                    problem = Phrase(
+                    let reason = Phrase(
                         "This file has more than {limit} columns.",
                         ["limit": DelimitedRecords.maximumColumns])
-                    return reader.stop()
+                    return reader.stop(throwing: file.unsuitable(reason))
                 }
                 text.put(cell.value(strings, styles), in: column)
                 // Every cell may refer to the same long shared string.
                 checkRow(adding: 0)
-            case "row" where problem == nil:
+            case "row":
                 text.endRow()
                 if text.rowCount >= limit { reader.stop() }
-                guard text.bytes.count <= Workbook.textLimit else {
-                    problem = Workbook.tooLarge
-                    return reader.stop()
-                }
+                guard text.bytes.count > Self.textLimit else { return }
+                reader.stop(throwing: file.unsuitable(Self.tooLarge))
             default: break
             }
         }
         try read(part, by: reader)
-        if let problem { throw .unsuitable(path: file.name, reason: problem) }
         return text
     }
 }
@@ -205,13 +183,11 @@ struct Workbook {
 struct WorkbookCell {
     /// From 0; nil where the file leaves it out.
     private(set) var column: Int?
-    private var type = ""
-    private var style = 0
+    private let type: String
+    private let style: Int
     var text = ""
     /// Whether what comes is its value, and no formula.
     var isValue = false
-
-    init() {}
 
     init(_ attributes: [String: String]) {
         type = attributes["t"] ?? "n"
@@ -277,7 +253,7 @@ struct WorkbookText {
 
     mutating func addRow(_ cells: [String], line: Int) {
         beginRow(line)
-        for (column, cell) in cells.enumerated() { put(cell, in: column) }
+        fields = cells
         endRow()
     }
 

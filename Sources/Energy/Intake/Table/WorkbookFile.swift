@@ -13,61 +13,42 @@ package enum WorkbookFile {
     }
 
     /// The fewest parts that a workbook has (ECMA-376).
-    private static func parts(_ rows: [[String]], _ sheet: String) -> [(String, String)] {
+    private static func parts(_ rows: [[String]], _ sheet: String) -> KeyValuePairs<String, String>
+    {
         let office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
         let package = "http://schemas.openxmlformats.org/package/2006"
         let main = "http://schemas.openxmlformats.org/spreadsheetml/2006/main"
         let type = "application/vnd.openxmlformats-officedocument.spreadsheetml"
-        var table = ""
-        for row in rows {
-            table += "<row>"
-            for cell in row {
-                table +=
-                    "<c t=\"inlineStr\"><is><t xml:space=\"preserve\">\(escaped(cell))</t></is></c>"
-            }
-            table += "</row>"
+        func cell(_ text: String) -> String {
+            "<c t=\"inlineStr\"><is><t xml:space=\"preserve\">\(escaped(text))</t></is></c>"
         }
+        let table: String = rows.map { "<row>\($0.map(cell).joined())</row>" }.joined()
         let width = rows.map(\.count).max() ?? 1
         return [
-            (
-                "[Content_Types].xml",
-                """
-                <Types xmlns="\(package)/content-types">\
-                <Default Extension="rels" \
-                ContentType="application/vnd.openxmlformats-package.relationships+xml"/>\
-                <Override PartName="/xl/workbook.xml" ContentType="\(type).sheet.main+xml"/>\
-                <Override PartName="/xl/worksheets/sheet1.xml" \
-                ContentType="\(type).worksheet+xml"/></Types>
-                """
-            ),
-            (
-                "_rels/.rels",
-                """
-                <Relationships xmlns="\(package)/relationships"><Relationship Id="r1" \
-                Type="\(office)/officeDocument" Target="xl/workbook.xml"/></Relationships>
-                """
-            ),
-            (
-                "xl/workbook.xml",
-                """
-                <workbook xmlns="\(main)" xmlns:r="\(office)"><sheets>\
-                <sheet name="\(escaped(sheet))" sheetId="1" r:id="r1"/></sheets></workbook>
-                """
-            ),
-            (
-                "xl/_rels/workbook.xml.rels",
-                """
-                <Relationships xmlns="\(package)/relationships"><Relationship Id="r1" \
-                Type="\(office)/worksheet" Target="worksheets/sheet1.xml"/></Relationships>
-                """
-            ),
-            (
-                "xl/worksheets/sheet1.xml",
-                """
-                <worksheet xmlns="\(main)"><cols><col min="1" max="\(width)" width="22" \
-                customWidth="1"/></cols><sheetData>\(table)</sheetData></worksheet>
-                """
-            ),
+            "[Content_Types].xml": """
+            <Types xmlns="\(package)/content-types">\
+            <Default Extension="rels" \
+            ContentType="application/vnd.openxmlformats-package.relationships+xml"/>\
+            <Override PartName="/xl/workbook.xml" ContentType="\(type).sheet.main+xml"/>\
+            <Override PartName="/xl/worksheets/sheet1.xml" \
+            ContentType="\(type).worksheet+xml"/></Types>
+            """,
+            "_rels/.rels": """
+            <Relationships xmlns="\(package)/relationships"><Relationship Id="r1" \
+            Type="\(office)/officeDocument" Target="xl/workbook.xml"/></Relationships>
+            """,
+            "xl/workbook.xml": """
+            <workbook xmlns="\(main)" xmlns:r="\(office)"><sheets>\
+            <sheet name="\(escaped(sheet))" sheetId="1" r:id="r1"/></sheets></workbook>
+            """,
+            "xl/_rels/workbook.xml.rels": """
+            <Relationships xmlns="\(package)/relationships"><Relationship Id="r1" \
+            Type="\(office)/worksheet" Target="worksheets/sheet1.xml"/></Relationships>
+            """,
+            "xl/worksheets/sheet1.xml": """
+            <worksheet xmlns="\(main)"><cols><col min="1" max="\(width)" width="22" \
+            customWidth="1"/></cols><sheetData>\(table)</sheetData></worksheet>
+            """,
         ]
     }
 

@@ -1,4 +1,3 @@
-import Foundation
 import Primitives
 
 /// Which numbers of a workbook are dates: the file keeps days since 1900 and a format to show them.
@@ -25,9 +24,12 @@ struct WorkbookStyles {
             default: break
             }
         }
-        kinds = formats.map { id in
-            codes[id].map(WorkbookStyles.kind(code:)) ?? WorkbookStyles.kind(builtIn: Int(id) ?? 0)
+        // Colours and languages stand in brackets, units in quotation marks.
+        let literal: Regex<Substring> = /(?s)"[^"]*+"?|\[[^\]]*+\]?|[\\_]./
+        let custom: [String: Kind] = codes.mapValues {
+            Self.kind(code: $0.replacing(literal, with: ""))
         }
+        kinds = formats.map { custom[$0] ?? Self.kind(builtIn: Int($0) ?? 0) }
     }
 
     /// The formats that every program knows by number.
@@ -41,22 +43,7 @@ struct WorkbookStyles {
     }
 
     private static func kind(code: String) -> Kind {
-        var letters: Set<Character> = []
-        var (isQuoted, isBracketed, isEscaped) = (false, false, false)
-        // Colours and languages stand in brackets, units in quotation marks.
-        for character in code.lowercased() {
-            if isEscaped {
-                isEscaped = false
-            } else if character == "\"" {
-                isQuoted.toggle()
-            } else if !isQuoted, character == "[" || character == "]" {
-                isBracketed = character == "["
-            } else if !isQuoted, !isBracketed {
-                if character == ";" { break }
-                isEscaped = character == "\\" || character == "_"
-                if !isEscaped { letters.insert(character) }
-            }
-        }
+        let letters: Substring = code.lowercased().prefix { $0 != ";" }
         let isTime = letters.contains("h") || letters.contains("s")
         let isDate = letters.contains("d") || letters.contains("y")
         return isDate ? (isTime ? .dateAndTime : .date) : isTime ? .time : .number
@@ -71,8 +58,7 @@ struct WorkbookStyles {
         let offset = isFrom1904 ? 24_107.0 : 25_569.0
         let seconds = ((days - offset) * 86_400).rounded()
         let ofDay = Int(seconds) - Int((seconds / 86_400).rounded(.down)) * 86_400
-        let clock = [ofDay / 3_600, ofDay / 60 % 60, ofDay % 60]
-            .map { $0 < 10 ? "0\($0)" : "\($0)" }.joined(separator: ":")
+        let clock: String = .init(Timestamp(UInt64(ofDay)).description.suffix(9).dropLast())
         if days < 1 || kinds[style] == .time { return clock }
         guard seconds >= 0 else { return number }
         let day = Timestamp(UInt64(seconds)).description.prefix(10)

@@ -12,13 +12,17 @@ final class XMLReader {
     var text: (String) -> Void = { _ in }
 
     private var isStopped = false
+    private var failure: IntakeError?
     private var parser: XML_Parser?
 
     /// The line of the current element.
     var line: Int { parser.map { Int(XML_GetCurrentLineNumber($0)) } ?? 0 }
 
-    /// No more elements are wanted; the reading ends as if the document did.
-    func stop() { isStopped = true }
+    /// No more elements are wanted; the reading ends as if the document did, or with an error.
+    func stop(throwing error: IntakeError? = nil) {
+        isStopped = true
+        failure = error
+    }
 
     /// - Returns: false where the bytes are no XML.
     func read(_ stream: some ByteStream) throws(IntakeError) -> Bool {
@@ -27,6 +31,9 @@ final class XMLReader {
         defer {
             self.parser = nil
             XML_ParserFree(parser)
+            // Handlers refer to their reader, which would keep them and their file for ever.
+            text = { _ in }
+            end = { _ in }
         }
         XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
         XML_SetElementHandler(
@@ -54,6 +61,7 @@ final class XMLReader {
             guard status == XML_STATUS_OK else { return false }
             if chunk.isEmpty { break }
         }
+        if let failure { throw failure }
         return true
     }
 

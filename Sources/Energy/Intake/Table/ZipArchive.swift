@@ -3,28 +3,27 @@ import Localization
 import Primitives
 
 /// A ZIP archive by minizip, the reader that zlib's authors keep.
-final class ZipArchive {
+final class ZipArchive: NamedFile {
     struct Member: Sendable {
         let name: String
         let byteCount: UInt64
         let compressedByteCount: UInt64
         let isEncrypted: Bool
         /// Where its entry is. A name in a legacy code page would not be found again.
-        fileprivate let position: (offset: UInt64, number: UInt64)
+        fileprivate let position: unz64_file_pos
     }
 
     /// Most files in an archive that are looked at.
     static let memberLimit = 1_000
 
     private let handle: unzFile
-    private let name: String
+    let name: String
 
     /// - Throws: ``IntakeError/unsuitable(path:reason:)`` for what is no such archive.
     init(_ file: OpenFile) throws(IntakeError) {
         name = file.name
         guard let handle = unzOpen64(file.path) else {
-            throw .unsuitable(
-                path: file.name, reason: Phrase("This file is a damaged archive: get it again."))
+            throw file.unsuitable(Phrase("This file is a damaged archive: get it again."))
         }
         self.handle = handle
     }
@@ -37,14 +36,11 @@ final class ZipArchive {
         var code = unzGoToFirstFile(handle)
         while code == UNZ_OK {
             guard members.count < limit else {
-                throw .unsuitable(
-                    path: name,
-                    reason: Phrase(
-                        "This file has more than {limit} files in it.",
-                        ["limit": limit]))
+                throw unsuitable(
+                    Phrase("This file has more than {limit} files in it.", ["limit": limit]))
             }
             var facts = unz_file_info64()
-            var title = [CChar](repeating: 0, count: 1_024)
+            var title: [UInt8] = .zeros(1_024)
             var position = unz64_file_pos()
             guard unzGetFilePos64(handle, &position) == UNZ_OK,
                 unzGetCurrentFileInfo64(
@@ -52,13 +48,10 @@ final class ZipArchive {
             else { throw damaged }
             members.append(
                 Member(
-                    name: String(
-                        decoding: title.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)),
-                        as: UTF8.self),
+                    name: String(decoding: title.prefix { $0 != 0 }, as: UTF8.self),
                     byteCount: facts.uncompressed_size,
                     compressedByteCount: facts.compressed_size, isEncrypted: facts.flag & 1 != 0,
-                    position: (UInt64(position.pos_in_zip_directory), UInt64(position.num_of_file)))
-            )
+                    position: position))
             code = unzGoToNextFile(handle)
         }
         guard code == UNZ_END_OF_LIST_OF_FILE else { throw damaged }
@@ -68,13 +61,9 @@ final class ZipArchive {
     /// Makes a file the one that ``read()`` reads.
     func open(_ member: Member) throws(IntakeError) {
         guard !member.isEncrypted else {
-            throw .unsuitable(
-                path: name,
-                reason: Phrase("This file is protected by a password: save it without one."))
+            throw unsuitable(Phrase("This file is protected by a password: save it without one."))
         }
-        var position = unz64_file_pos(
-            pos_in_zip_directory: ZPOS64_T(member.position.offset),
-            num_of_file: ZPOS64_T(member.position.number))
+        var position: unz64_file_pos = member.position
         // Built without bzip2, minizip would return such a file's compressed bytes.
         var method: Int32 = 0
         guard unzGoToFilePos64(handle, &position) == UNZ_OK,
@@ -100,7 +89,5 @@ final class ZipArchive {
         return chunk
     }
 
-    var damaged: IntakeError {
-        .unsuitable(path: name, reason: Phrase("This file is a damaged archive: get it again."))
-    }
+    var damaged: IntakeError { unsuitable(Phrase("This file is a damaged archive: get it again.")) }
 }

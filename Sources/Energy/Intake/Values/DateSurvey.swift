@@ -1,3 +1,5 @@
+import Localization
+
 /// Whether the day or the month comes first, which often only some of a file's dates show.
 struct DateSurvey {
     private var orders: Set<DateOrder> = []
@@ -24,9 +26,9 @@ struct DateSurvey {
     /// - Throws: ``IntakeError/question(_:)``.
     func order(unless given: DateOrder?) throws(IntakeError) -> DateOrder? {
         guard given == nil, let open else { return given }
-        guard orders.count == 1 else {
-            throw .question(.dateOrder(example: open))
-        }
-        return orders.first
+        if let shownOrder { return shownOrder }
+        throw .ask(
+            Phrase("“{text}” can have the day or the month first.", ["text": open.cell]),
+            remedy: .set(.dates, to: "dmy", "mdy"))
     }
 }

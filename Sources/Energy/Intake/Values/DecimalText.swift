@@ -5,14 +5,15 @@ import Localization
 ///
 /// `12.50`, `12,50`, `1 234.5`, `1.234,5`, `1.2e3`, `+3`. Where the text has two readings (`1,234`)
 /// the column decides; see ``DecimalMark``.
-struct DecimalText: Equatable {
+struct DecimalText {
     let isNegative: Bool
-    /// ASCII digits before the point.
-    private let whole: [UInt8]
-    /// ASCII digits after the point, without zeros at the end.
-    private let fraction: [UInt8]
+    /// In ASCII, without marks.
+    let digits: [UInt8]
+    /// The number of digits before the point, which an exponent can move beyond either end.
+    let point: Int
+
     /// Decimal places as written, trailing zeros included.
-    let writtenPlaces: Int
+    var writtenPlaces: Int { max(0, digits.count - point) }
 
     /// Most characters of a number.
     static let maximumLength = 64
@@ -54,64 +55,39 @@ struct DecimalText: Equatable {
             parts = written.map { $0[...] }
             exponent = form.exponent
         }
-        var whole = Array(parts[0])
-        var fraction = parts.count == 2 ? Array(parts[1]) : []
-        guard !whole.isEmpty || !fraction.isEmpty else {
-            throw notANumber
-        }
-        if exponent > 0 {
-            fraction += Array(
-                repeating: UInt8(ascii: "0"), count: max(0, exponent - fraction.count))
-            whole += fraction.prefix(exponent)
-            fraction.removeFirst(exponent)
-        } else if exponent < 0 {
-            whole.insert(
-                contentsOf: Array(
-                    repeating: UInt8(ascii: "0"), count: max(0, -exponent - whole.count)), at: 0)
-            fraction = whole.suffix(-exponent) + fraction
-            whole.removeLast(-exponent)
-        }
-        writtenPlaces = fraction.count
-        while fraction.last == UInt8(ascii: "0") { fraction.removeLast() }
-        (self.whole, self.fraction) = (whole, fraction)
+        digits = parts.count == 2 ? Array(parts[0]) + parts[1] : Array(parts[0])
+        point = parts[0].count + exponent
+        guard !digits.isEmpty else { throw notANumber }
     }
 
     /// The magnitude in units of 10^−places, finer digits cut off; nil when it does not fit.
     func truncated(places: Int) -> UInt128? {
         var value: UInt128 = 0
-        let padding = max(0, places - fraction.count)
-        for digits in [whole[...], fraction.prefix(places)] {
-            for digit in digits {
-                guard let next = DecimalText.next(value, digit - UInt8(ascii: "0")) else {
-                    return nil
-                }
-                value = next
-            }
-        }
-        for _ in 0..<padding {
-            guard let next = DecimalText.next(value, 0) else { return nil }
-            value = next
+        for index in 0..<max(0, point + places) {
+            let (shifted, overflow) = value.multipliedReportingOverflow(by: 10)
+            let (sum, carry) = shifted.addingReportingOverflow(UInt128(digit(at: index)))
+            guard !overflow, !carry else { return nil }
+            value = sum
         }
         return value
     }
 
     /// The magnitude in units of 10^−places, halves upwards; nil when it does not fit.
     func rounded(places: Int) -> UInt128? {
-        guard let value = truncated(places: places) else { return nil }
-        let isUp = fraction.count > places && fraction[places] >= UInt8(ascii: "5")
-        return isUp ? value + 1 : value
+        guard let value = truncated(places: places), value < .max else { return nil }
+        return digit(at: point + places) >= 5 ? value + 1 : value
     }
 
     /// Whether the number is a whole multiple of 10^−places.
-    func isExact(places: Int) -> Bool { fraction.count <= places }
+    func isExact(places: Int) -> Bool {
+        digits.dropFirst(max(0, point + places)).allSatisfy { $0 == UInt8(ascii: "0") }
+    }
 
     static func isDigit(_ byte: UInt8) -> Bool {
         (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
     }
 
-    private static func next(_ value: UInt128, _ digit: UInt8) -> UInt128? {
-        let (shifted, overflow) = value.multipliedReportingOverflow(by: 10)
-        let (sum, carry) = shifted.addingReportingOverflow(UInt128(digit))
-        return overflow || carry ? nil : sum
+    private func digit(at index: Int) -> UInt8 {
+        index >= 0 && index < digits.count ? digits[index] - UInt8(ascii: "0") : 0
     }
 }

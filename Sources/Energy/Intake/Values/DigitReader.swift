@@ -4,7 +4,7 @@ struct DigitReader {
     private let bytes: [UInt8]
     private var position: Int = 0
 
-    init(_ text: String) { bytes = Array(text.utf8) }
+    init(_ text: some Sequence<UInt8>) { bytes = Array(text) }
 
     var isAtEnd: Bool { position == bytes.count }
 
@@ -40,28 +40,18 @@ struct DigitReader {
     }
 
     /// An upper-case word, in any case.
-    mutating func skipWord(_ word: StaticString) -> Bool {
-        let wanted = "\(word)".utf8
-        guard rest.count >= wanted.count,
-            zip(rest, wanted).allSatisfy({ $0 & 0xDF == $1 })
-        else { return false }
-        position += wanted.count
+    mutating func skipWord(_ word: String) -> Bool {
+        guard rest.starts(with: word.utf8, by: { $0 == $1 || $0 == $1 | 0x20 }) else {
+            return false
+        }
+        position += word.utf8.count
         return true
     }
 
     /// Whether `PM` or `AM` comes, also as `p.m.`.
     mutating func half() -> Bool? {
-        for (words, isAfternoon) in [(["PM", "P.M."], true), (["AM", "A.M."], false)] {
-            for word in words
-            where rest.count >= word.utf8.count
-                && String(decoding: rest.prefix(word.utf8.count), as: UTF8.self).uppercased()
-                    == word
-            {
-                position += word.utf8.count
-                return isAfternoon
-            }
-        }
-        return nil
+        if skipWord("PM") || skipWord("P.M.") { return true }
+        return skipWord("AM") || skipWord("A.M.") ? false : nil
     }
 
     /// `hh:mm`, `hh:mm:ss` or `hh:mm:ss.fff` in seconds, the fraction dropped; no leap seconds.
@@ -71,9 +61,8 @@ struct DigitReader {
         guard skip(":") else { return hour * 3_600 + minute * 60 }
         guard let second = number(2), second < 60 else { return nil }
         if skip(".") {
-            let fraction = rest.prefix(while: DecimalText.isDigit)
-            guard !fraction.isEmpty else { return nil }
-            position += fraction.count
+            guard number(1) != nil else { return nil }
+            skipDigits()
         }
         return hour * 3_600 + minute * 60 + second
     }

@@ -24,9 +24,7 @@ package struct LocalDay: Hashable, Strideable, Sendable, CustomStringConvertible
     /// Its first moment, which is not midnight if the clocks skip that.
     package func start(in zone: Zone) -> Timestamp {
         let wall: Int = number * Self.seconds
-        // No zone changes twice in two days, so one of these two offsets applies.
-        let starts: [Int] = [-Self.seconds, Self.seconds].map { wall - zone.offset(at: wall + $0) }
-        let first: Int? = starts.filter { $0 + zone.offset(at: $0) >= wall }.min()
+        let first: Int? = zone.candidates(at: wall).first { $0 + zone.offset(at: $0) >= wall }
         return Timestamp(UInt64(clamping: first ?? wall))
     }
 

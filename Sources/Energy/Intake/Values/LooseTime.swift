@@ -17,13 +17,13 @@ struct LooseTime {
         case open(dayFirst: CivilDay, monthFirst: CivilDay)
     }
 
-    let date: Date
+    private(set) var date: Date
     /// Since midnight; nil for a date alone.
-    let seconds: Int?
+    private(set) var seconds: Int?
     /// Seconds east of UTC; nil when the text says none.
-    let offset: Int?
+    private(set) var offset: Int?
     /// Which order the date alone shows.
-    let shownOrder: DateOrder?
+    private(set) var shownOrder: DateOrder?
 
     /// Nil for what is no time.
     init?(_ text: String, order: DateOrder?) {
@@ -34,23 +34,29 @@ struct LooseTime {
         if bytes.count >= 8, bytes.allSatisfy({ DecimalText.isDigit($0) || $0 == 0x2E }),
             bytes.count(where: { $0 == 0x2E }) < 2
         {
-            guard let plain = LooseTime.number(text), let date = plain.date else { return nil }
-            (self.date, seconds, offset, shownOrder) = (date, plain.seconds, plain.offset, nil)
+            guard let plain = LooseTime(number: text) else { return nil }
+            self = plain
             return
         }
         var dateBytes = bytes[...]
-        var (seconds, offset): (Int?, Int?) = (nil, nil)
+        var clock: Clock?
         if let colon = bytes.firstIndex(of: UInt8(ascii: ":")) {
             var first = colon
             while first > 0, DecimalText.isDigit(bytes[first - 1]) { first -= 1 }
-            guard let clock = Clock(bytes[first...]) else { return nil }
-            (seconds, offset) = (clock.seconds, clock.offset)
+            clock = Clock(bytes[first...])
+            guard let clock else { return nil }
             // A year may come behind the time: Sun Jun 1 10:00:00 2025.
             dateBytes = bytes[..<first] + (clock.year.map { Array(" \($0)".utf8) } ?? [])
         }
         guard let found = LooseTime.date(dateBytes, order) else { return nil }
-        (date, shownOrder) = found
-        (self.seconds, self.offset) = (seconds, offset)
+        self = found
+        seconds = clock?.seconds
+        offset = clock?.offset
+    }
+
+    private init(_ date: Date, showing order: DateOrder? = nil) {
+        self.date = date
+        shownOrder = order
     }
 
     /// Denmark, Finland and Italy write a time after its date with points: `2026-06-01 10.30`.
@@ -64,15 +70,9 @@ struct LooseTime {
 
     // MARK: Numbers alone
 
-    private struct Plain {
-        var date: Date?
-        var seconds: Int?
-        var offset: Int?
-    }
-
     /// `20250601`, `202506011030`, `20250601103000`; seconds since 1970, or thousandths,
     /// millionths, billionths of them.
-    private static func number(_ text: Substring) -> Plain? {
+    private init?(number text: Substring) {
         let digits = text.prefix { $0 != "." }
         guard let value = UInt64(decimal: digits) else { return nil }
         func part(_ from: Int, _ count: Int) -> Int {
@@ -84,13 +84,13 @@ struct LooseTime {
                 let day = CivilDay(year: part(0, 4), month: part(4, 2), day: part(6, 2)),
                 part(8, 2) < 24, part(10, 2) < 60, part(12, 2) < 60
             else { return nil }
-            let seconds = part(8, 2) * 3_600 + part(10, 2) * 60 + part(12, 2)
-            return Plain(date: .day(day), seconds: digits.count == 8 ? nil : seconds)
+            date = .day(day)
+            if digits.count > 8 { seconds = part(8, 2) * 3_600 + part(10, 2) * 60 + part(12, 2) }
         case 10, 13, 16, 19:
             let moment = (0..<(digits.count - 10) / 3).reduce(value) { value, _ in value / 1_000 }
-            return Plain(
-                date: .day(CivilDay(Timestamp(moment))),
-                seconds: Int(moment % Timestamp.secondsPerDay), offset: 0)
+            date = .day(CivilDay(Timestamp(moment)))
+            seconds = Int(moment % Timestamp.secondsPerDay)
+            offset = 0
         default: return nil
         }
     }
@@ -120,9 +120,7 @@ struct LooseTime {
         return others.contains(word) || ["tag", "dag", "tai", "di"].contains(where: word.hasSuffix)
     }
 
-    private static func date(
-        _ bytes: ArraySlice<UInt8>, _ order: DateOrder?
-    ) -> (Date, DateOrder?)? {
+    private static func date(_ bytes: ArraySlice<UInt8>, _ order: DateOrder?) -> LooseTime? {
         var parts: [(text: String, number: Int?)] = []
         for part in bytes.split(whereSeparator: { !isAlphanumeric($0) }) {
             let text = String(decoding: part, as: UTF8.self)
@@ -144,18 +142,18 @@ struct LooseTime {
             guard let month = MonthName.number(of: word.text) ?? english.map({ $0 + 1 }) else {
                 return nil
             }
-            return named(month, numbers).map { ($0, nil) }
+            return named(month, numbers).map { LooseTime($0) }
         }
         if numbers.count == 2 {
             guard let year = numbers.max(), year > 999, let month = numbers.min(),
                 (1...12).contains(month)
             else { return nil }
-            return (.month(year: year, month: month), nil)
+            return LooseTime(.month(year: year, month: month))
         }
         guard numbers.count == 3 else { return nil }
         if parts[0].text.utf8.count == 4 {
             return CivilDay(year: numbers[0], month: numbers[1], day: numbers[2])
-                .map { (.day($0), nil) }
+                .map { LooseTime(.day($0)) }
         }
         let isDotted = bytes.contains(UInt8(ascii: "."))
         return numeric(numbers, order: isDotted ? .dayFirst : order)
@@ -173,21 +171,17 @@ struct LooseTime {
         }
     }
 
-    private static func numeric(_ numbers: [Int], order: DateOrder?) -> (Date, DateOrder?)? {
+    private static func numeric(_ numbers: [Int], order: DateOrder?) -> LooseTime? {
         let year = full(numbers[2])
         let dayFirst = CivilDay(year: year, month: numbers[1], day: numbers[0])
         let monthFirst = CivilDay(year: year, month: numbers[0], day: numbers[1])
-        switch (dayFirst, monthFirst) {
-        case (nil, nil): return nil
-        case (let day?, nil): return order == .monthFirst ? nil : (.day(day), .dayFirst)
-        case (nil, let day?): return order == .dayFirst ? nil : (.day(day), .monthFirst)
-        case (let first?, let second?):
-            if first == second { return (.day(first), nil) }
-            switch order {
-            case .dayFirst: return (.day(first), nil)
-            case .monthFirst: return (.day(second), nil)
-            case nil: return (.open(dayFirst: first, monthFirst: second), nil)
-            }
+        return switch (dayFirst, monthFirst) {
+        case (let day?, nil) where order != .monthFirst: LooseTime(.day(day), showing: .dayFirst)
+        case (nil, let day?) where order != .dayFirst: LooseTime(.day(day), showing: .monthFirst)
+        case (let day?, _?) where order == .dayFirst || day == monthFirst: LooseTime(.day(day))
+        case (_?, let day?) where order == .monthFirst: LooseTime(.day(day))
+        case (let first?, let second?): LooseTime(.open(dayFirst: first, monthFirst: second))
+        default: nil
         }
     }
 
@@ -227,7 +221,7 @@ struct Clock {
 
     /// `9:30`, `09:30:15.5`, `9:30 PM`, `24:00`, with `Z`, `+05:30`, `GMT+0200`, `UTC`, or a year.
     init?(_ bytes: ArraySlice<UInt8>) {
-        var reader = DigitReader(String(decoding: bytes, as: UTF8.self))
+        var reader = DigitReader(bytes)
         guard var hour = reader.number(2) ?? reader.number(1), reader.skip(":"),
             let minute = reader.number(2), minute < 60
         else { return nil }
@@ -253,17 +247,9 @@ struct Clock {
             return
         }
         let isNamed = reader.skipWord("GMT") || reader.skipWord("UTC")
-        if isNamed, reader.isAtEnd {
-            offset = 0
-        } else {
-            guard let zone = reader.zone() else { return nil }
-            offset = zone
-            reader.skipBlanks()
-            guard reader.isAtEnd else {
-                guard let year = reader.number(4), reader.isAtEnd else { return nil }
-                self.year = year
-                return
-            }
-        }
+        offset = isNamed && reader.isAtEnd ? 0 : reader.zone()
+        reader.skipBlanks()
+        year = reader.number(4)
+        guard offset != nil, reader.isAtEnd else { return nil }
     }
 }

@@ -8,7 +8,7 @@ package struct NanoWattHours: Hashable, Comparable, Sendable {
 
     package static let perWattHour: UInt128 = 1_000_000_000
     /// As much as whole watt-hours in 64 bits can say; one more remainder never overflows it.
-    package static let maximum = NanoWattHours(unchecked: UInt128(UInt64.max) * perWattHour)
+    package static let maximum = NanoWattHours(WattHours(.max))
 
     /// Nil beyond ``maximum``.
     package init?(_ value: UInt128) {
@@ -19,8 +19,6 @@ package struct NanoWattHours: Hashable, Comparable, Sendable {
     package init(_ value: WattHours) {
         rawValue = UInt128(value.rawValue) * NanoWattHours.perWattHour
     }
-
-    private init(unchecked value: UInt128) { rawValue = value }
 
     /// Rounded down.
     package var wattHours: WattHours {

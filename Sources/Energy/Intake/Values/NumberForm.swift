@@ -3,8 +3,6 @@ package enum DecimalMark: String, CaseIterable, Sendable {
     case point, comma
 
     var other: DecimalMark { self == .point ? .comma : .point }
-
-    fileprivate var byte: UInt8 { self == .point ? UInt8(ascii: ".") : UInt8(ascii: ",") }
 }
 
 /// How the numbers of a column are read where a number alone has two readings.
@@ -27,29 +25,21 @@ enum DecimalRule: Equatable {
 /// The marks in a number with no sign: what they can mean.
 struct NumberForm {
     /// Digits between the marks.
-    private let groups: [[UInt8]]
-    private let marks: [DecimalMark]
-    let exponent: Int
+    private var groups: [[UInt8]] = [[]]
+    private var marks: [DecimalMark] = []
+    private(set) var exponent: Int = 0
 
     /// Nil for what is no number however it is read.
     init?(_ bytes: [UInt8]) {
         var rest = bytes[...]
-        var exponent = 0
         if let place = rest.firstIndex(where: { $0 | 0x20 == UInt8(ascii: "e") }) {
-            var digits = rest[(place + 1)...]
-            let isNegative = digits.first == UInt8(ascii: "-")
-            if isNegative || digits.first == UInt8(ascii: "+") { digits.removeFirst() }
+            let written: String = .init(decoding: rest[(place + 1)...], as: UTF8.self)
             // Windows programs pad an exponent to three digits.
-            if digits.count == 3, digits.first == UInt8(ascii: "0") { digits.removeFirst() }
-            guard (1...2).contains(digits.count), digits.allSatisfy(DecimalText.isDigit) else {
-                return nil
-            }
-            exponent = digits.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
-            if isNegative { exponent.negate() }
+            guard written.count(where: \.isNumber) <= 3, let power = Int(written), abs(power) < 100
+            else { return nil }
+            exponent = power
             rest = rest[..<place]
         }
-        var groups: [[UInt8]] = [[]]
-        var marks: [DecimalMark] = []
         // Thousands may be set apart by blanks and apostrophes too; those have one meaning.
         var spaced: [Int] = []
         let text = String(decoding: rest, as: UTF8.self)
@@ -72,9 +62,6 @@ struct NumberForm {
             if let last = spaced.last, groups[groups.count - 1].count - last > 3 { return nil }
         }
         if let last = spaced.last, marks.isEmpty, groups[0].count - last != 3 { return nil }
-        self.exponent = exponent
-        self.groups = groups
-        self.marks = marks
     }
 
     /// Which mark stands before a fraction, by this number alone: `1.234,5` and `0,5` tell it,

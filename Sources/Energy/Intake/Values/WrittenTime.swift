@@ -44,6 +44,8 @@ struct WrittenTime {
     /// Days since 1970 on its own clock.
     var dayNumber: Int { wallSeconds / Int(Timestamp.secondsPerDay) }
 
+    var day: CivilDay { CivilDay(Timestamp(UInt64(clamping: wallSeconds))) }
+
     /// Whether its clock shows 00:00.
     var isMidnight: Bool { wallSeconds.isMultiple(of: Int(Timestamp.secondsPerDay)) }
 
@@ -56,7 +58,7 @@ struct WrittenTime {
     init(_ text: String, order: DateOrder? = nil) throws(ValueProblem) {
         guard !text.isEmpty else { throw ValueProblem.noTime }
         let text = text.withPlainDigits
-        var reader = DigitReader(text)
+        var reader = DigitReader(text.utf8)
         if let year = reader.number(4), reader.skip("-"), let month = reader.number(2),
             reader.skip("-"), let day = reader.number(2)
         {
@@ -80,27 +82,23 @@ struct WrittenTime {
             }
         }
         guard let loose = LooseTime(text, order: order) else { throw WrittenTime.malformed(text) }
-        let start: Timestamp
+        offset = loose.offset
         switch loose.date {
-        case .day(let day): start = day.start
+        case .day(let day):
+            wallSeconds = Int(day.start.rawValue) + (loose.seconds ?? 0)
+            precision = loose.seconds == nil ? .day : .moment
         case .month(let year, let month):
             guard let day = CivilDay(year: year, month: month, day: 1), loose.seconds == nil else {
                 throw WrittenTime.malformed(text)
             }
-            start = day.start
+            wallSeconds = Int(day.start.rawValue)
+            precision = .month
         case .open(let first, let second):
             throw ValueProblem(
                 Phrase(
                     "“{text}” can be {first} or {second}.",
                     ["text": text.cell, "first": first, "second": second]),
                 remedy: .set(.dates, to: "dmy", "mdy"))
-        }
-        wallSeconds = Int(start.rawValue) + (loose.seconds ?? 0)
-        offset = loose.offset
-        if case .month = loose.date {
-            precision = .month
-        } else {
-            precision = loose.seconds == nil ? .day : .moment
         }
     }
 
@@ -118,15 +116,9 @@ struct WrittenTime {
         in zone: Zone, after previous: Timestamp? = nil
     ) throws(ValueProblem) -> Timestamp {
         if let offset { return try WrittenTime.timestamp(wallSeconds - offset) }
-        // No zone is further than a day from UTC or changes twice in two days, so the offset that
-        // holds at this time is the one before or the one after.
-        let around = [-86_400, 86_400].map { zone.offset(at: wallSeconds + $0) }
-        let moments = Set(around.map { wallSeconds - $0 })
-            .filter { $0 + zone.offset(at: $0) == wallSeconds }
-        guard let first = moments.min() else {
-            let jump = wallSeconds - around[0]
-            guard zone.offset(at: jump - 1) == around[0], zone.offset(at: jump) == around[1]
-            else {
+        let moments: [Int] = zone.moments(at: wallSeconds)
+        guard let first = moments.first else {
+            guard let jump = zone.boundaries(at: wallSeconds).first else {
                 throw ValueProblem(
                     Phrase("a time that the clocks of {zone} skip", ["zone": zone.name]))
             }

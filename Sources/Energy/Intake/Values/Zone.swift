@@ -28,7 +28,7 @@ package struct Zone: Hashable, Sendable {
     static func named(_ name: String) throws(ValueProblem) -> Zone? {
         guard !name.isEmpty else { return nil }
         guard !["UTC", "GMT", "Z"].contains(name.uppercased()) else { return .utc }
-        var reader = DigitReader(name)
+        var reader = DigitReader(name.utf8)
         _ = reader.skipWord("UTC") || reader.skipWord("GMT")
         if let seconds = reader.zone(), reader.isAtEnd {
             return Zone(name: name, rules: .fixed(seconds))

@@ -14,13 +14,9 @@ struct ZoneFile: Sendable {
 
     /// Nil where the system has no such zone.
     static func named(_ name: String) -> ZoneFile? {
-        let isName = name.utf8.allSatisfy { byte in
-            DecimalText.isDigit(byte)
-                || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
-                || [UInt8(ascii: "/"), UInt8(ascii: "_"), UInt8(ascii: "-"), UInt8(ascii: "+")]
-                    .contains(byte)
-        }
-        guard isName, !name.hasPrefix("/"),
+        guard
+            name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "/_-+".contains($0)) }),
+            !name.hasPrefix("/"),
             let data = FileManager.default.contents(atPath: "/usr/share/zoneinfo/\(name)")
         else { return nil }
         return ZoneFile([UInt8](data))
@@ -29,23 +25,21 @@ struct ZoneFile: Sendable {
     /// Nil for what is no such file.
     init?(_ bytes: [UInt8]) {
         // The first block has 32-bit times, for programs that know no better; the second is whole.
-        guard let old = Header(bytes, at: 0), old.version >= UInt8(ascii: "2"),
-            let header = Header(bytes, at: Header.byteCount + old.byteCount(timeSize: 4))
+        guard let old = Block(bytes, at: 0, timeSize: 4), bytes[4] >= UInt8(ascii: "2"),
+            let block = Block(bytes, at: old.data.upperBound, timeSize: 8), block.types > 0
         else { return nil }
-        var place = header.end
-        let count = header.changes
-        let isWhole = bytes.count >= header.end + header.byteCount(timeSize: 8)
-        guard isWhole, header.types > 0 else { return nil }
+        var place = block.data.lowerBound
+        let count = block.changes
         changes = (0..<count).map { ZoneFile.number(bytes, place + 8 * $0, 8) }
         place += 8 * count
         let kinds = bytes[place..<place + count].map { Int($0) }
         place += count
-        let types = (0..<header.types).map { ZoneFile.number(bytes, place + 6 * $0, 4) }
+        let types = (0..<block.types).map { ZoneFile.number(bytes, place + 6 * $0, 4) }
         guard kinds.allSatisfy(types.indices.contains) else { return nil }
         offsets = kinds.map { types[$0] }
         first = types[0]
-        let footer = bytes[(header.end + header.byteCount(timeSize: 8))...]
-            .split(separator: UInt8(ascii: "\n"), maxSplits: 2)
+        let footer = bytes[block.data.upperBound...].split(
+            separator: UInt8(ascii: "\n"), maxSplits: 2)
         rule = footer.first.flatMap { ZoneRule(String(decoding: $0, as: UTF8.self)) }
     }
 
@@ -67,31 +61,23 @@ struct ZoneFile: Sendable {
         return size == 8 ? Int(Int64(bitPattern: value)) : Int(Int32(truncatingIfNeeded: value))
     }
 
-    private struct Header {
-        static let byteCount = 44
+    private struct Block {
+        let changes: Int
+        let types: Int
+        /// Where the bytes behind its header are.
+        let data: Range<Int>
 
-        let version: UInt8
-        /// Numbers of: UT marks, standard marks, leap seconds, changes, types, letters of names.
-        private let counts: [Int]
-        /// Where the block's data begins.
-        let end: Int
-
-        init?(_ bytes: [UInt8], at start: Int) {
-            guard bytes.count >= start + Header.byteCount,
-                bytes[start..<start + 4].elementsEqual("TZif".utf8)
-            else { return nil }
-            version = bytes[start + 4]
-            counts = (0..<6).map { ZoneFile.number(bytes, start + 20 + 4 * $0, 4) }
-            end = start + Header.byteCount
+        init?(_ bytes: [UInt8], at start: Int, timeSize: Int) {
+            let body: Int = start + 44
+            guard bytes.count >= body, bytes[start...].starts(with: "TZif".utf8) else { return nil }
+            // Numbers of: UT marks, standard marks, leap seconds, changes, types, letters of names.
+            let counts: [Int] = (0..<6).map { ZoneFile.number(bytes, start + 20 + 4 * $0, 4) }
             guard counts.allSatisfy({ (0...100_000).contains($0) }) else { return nil }
-        }
-
-        var changes: Int { counts[3] }
-        var types: Int { counts[4] }
-
-        func byteCount(timeSize: Int) -> Int {
-            counts[3] * (timeSize + 1) + counts[4] * 6 + counts[5] + counts[2] * (timeSize + 4)
-                + counts[1] + counts[0]
+            let sizes: [Int] = [1, 1, timeSize + 4, timeSize + 1, 6, 1]
+            changes = counts[3]
+            types = counts[4]
+            data = body..<zip(counts, sizes).map(*).reduce(body, +)
+            guard data.upperBound <= bytes.count else { return nil }
         }
     }
 }

@@ -2,39 +2,32 @@ import Primitives
 
 /// How clocks go on for ever (POSIX `TZ`): `CET-1CEST,M3.5.0,M10.5.0/3`.
 struct ZoneRule: Sendable {
-    /// A day of each year and a time of it.
-    private struct Change: Sendable {
-        enum Day: Sendable {
-            /// The week of a month, 5 the last one, and the day of the week, 0 Sunday.
-            case weekday(month: Int, week: Int, day: Int)
-            /// From 1, without 29 February.
-            case julian(Int)
-            /// From 0, with it.
-            case ordinal(Int)
-        }
-
-        let day: Day
-        /// Seconds after midnight, which may lie on another day.
-        let time: Int
+    private enum Day {
+        /// The week of a month, 5 the last one, and the day of the week, 0 Sunday.
+        case weekday(month: Int, week: Int, day: Int)
+        /// From 1, without 29 February.
+        case julian(Int)
+        /// From 0, with it.
+        case ordinal(Int)
     }
 
+    /// A day of each year, and the seconds after its midnight, which may lie on another day.
+    private typealias Change = (day: Day, time: Int)
+
     private let standard: Int
-    private let summer: (offset: Int, begins: Change, ends: Change)?
+    private var summer: (offset: Int, begins: Change, ends: Change)?
 
     /// Nil for a text that is no such rule.
     init?(_ text: String) {
         let parts = text.split(separator: ",", omittingEmptySubsequences: false)
-        var reader = RuleReader(parts.first ?? "")
-        guard reader.skipName(), let offset = reader.clock() else { return nil }
+        var rest: Substring = parts[0]
+        guard rest.skipName(), let offset = rest.clock() else { return nil }
         standard = -offset
-        if reader.isAtEnd {
-            summer = nil
-            return
-        }
-        guard reader.skipName(), parts.count == 3, let begins = ZoneRule.change(parts[1]),
+        if rest.isEmpty { return }
+        guard rest.skipName(), parts.count == 3, let begins = ZoneRule.change(parts[1]),
             let ends = ZoneRule.change(parts[2])
         else { return nil }
-        summer = (reader.clock().map { -$0 } ?? standard + 3_600, begins, ends)
+        summer = (rest.clock().map { -$0 } ?? standard + 3_600, begins, ends)
     }
 
     func offset(at seconds: Int) -> Int {
@@ -51,25 +44,17 @@ struct ZoneRule: Sendable {
 
     private static func change(_ text: Substring) -> Change? {
         let parts = text.split(separator: "/", maxSplits: 1)
-        guard let date = parts.first else { return nil }
-        var time = 2 * 3_600
-        if parts.count > 1 {
-            var reader = RuleReader(parts[1])
-            guard let value = reader.clock(), reader.isAtEnd else { return nil }
-            time = value
-        }
+        var clock: Substring = parts.count > 1 ? parts[1] : "2:00"
+        guard let date = parts.first, let time = clock.clock(), clock.isEmpty else { return nil }
         if date.hasPrefix("M") {
             let numbers = date.dropFirst().split(separator: ".").compactMap { Int($0) }
             guard numbers.count == 3, (1...12).contains(numbers[0]), (1...5).contains(numbers[1]),
                 (0...6).contains(numbers[2])
             else { return nil }
-            return Change(
-                day: .weekday(month: numbers[0], week: numbers[1], day: numbers[2]), time: time)
+            return (.weekday(month: numbers[0], week: numbers[1], day: numbers[2]), time)
         }
-        if date.hasPrefix("J") {
-            return Int(date.dropFirst()).map { Change(day: .julian($0), time: time) }
-        }
-        return Int(date).map { Change(day: .ordinal($0), time: time) }
+        if date.hasPrefix("J") { return Int(date.dropFirst()).map { (.julian($0), time) } }
+        return Int(date).map { (.ordinal($0), time) }
     }
 
     /// On the wall clock, in seconds since 1970.
@@ -96,34 +81,28 @@ struct ZoneRule: Sendable {
     }
 }
 
-/// Reads names and hours of a rule.
-private struct RuleReader {
-    private var rest: Substring
-
-    init(_ text: Substring) { rest = text }
-
-    var isAtEnd: Bool { rest.isEmpty }
-
+/// Reads names and hours off the front of a rule.
+extension Substring {
     /// `CET`, or `<+03>`.
-    mutating func skipName() -> Bool {
-        if rest.first == "<" {
-            guard let end = rest.firstIndex(of: ">") else { return false }
-            rest = rest[rest.index(after: end)...]
+    fileprivate mutating func skipName() -> Bool {
+        if first == "<" {
+            guard let end = firstIndex(of: ">") else { return false }
+            removeSubrange(...end)
             return true
         }
-        let name = rest.prefix { $0.isLetter }
-        rest = rest.dropFirst(name.count)
+        let name = prefix { $0.isLetter }
+        removeFirst(name.count)
         return name.count >= 3
     }
 
     /// `-1`, `3:30`, `+10:00:00`, in seconds; nil where there is none.
-    mutating func clock() -> Int? {
-        let isNegative = rest.first == "-"
-        if isNegative || rest.first == "+" { rest = rest.dropFirst() }
-        let text = rest.prefix { $0.isNumber || $0 == ":" }
+    fileprivate mutating func clock() -> Int? {
+        let isNegative = first == "-"
+        if isNegative || first == "+" { removeFirst() }
+        let text = prefix { $0.isNumber || $0 == ":" }
         let numbers = text.split(separator: ":").map { Int($0) ?? 0 }
         guard (1...3).contains(numbers.count), numbers.allSatisfy({ $0 <= 167 }) else { return nil }
-        rest = rest.dropFirst(text.count)
+        removeFirst(text.count)
         let seconds = zip(numbers, [3_600, 60, 1]).reduce(0) { $0 + $1.0 * $1.1 }
         return isNegative ? -seconds : seconds
     }

@@ -57,13 +57,10 @@ package struct CounterWindows {
         baselines = series.map(\.baseline)
         defects = series.map { $0.defect(capacity) }
         guard defects.allSatisfy({ $0 == nil }) else { return }
-        pending = series.indices.map { index in
-            CounterSteps(
-                series[index], capacity: capacity, offset: zone.offset(at: Int(now.rawValue))
-            )
-            .steps.map(withoutOverlap)[...]
-        }
+        let offset: Int = zone.offset(at: Int(now.rawValue))
         for index in series.indices {
+            let counter: CounterSteps = .init(series[index], capacity: capacity, offset: offset)
+            pending.append(counter.steps.map(withoutOverlap)[...])
             lastChanges[index] = (pending[index].last?.baseline ?? baselines[index])?.since
         }
         let days: Set<LocalDay> = Set(

@@ -4,7 +4,7 @@ struct LineScanner {
         /// The measurement and its sorted tags. Escapes stay, so that names remain distinct.
         let key: String
         /// The numeric fields.
-        let fields: [(name: String, number: WrittenNumber)]
+        let fields: [(name: String, number: DecimalText)]
         let time: Int64?
     }
 
@@ -53,11 +53,11 @@ struct LineScanner {
             tags.append(text(bytes[start..<index]))
         }
         skipBlanks()
-        var fields: [(String, WrittenNumber)] = []
+        var fields: [(String, DecimalText)] = []
         repeat {
             let name: ArraySlice<UInt8> = token(isName: true)
             guard !name.isEmpty, name.first != UInt8(ascii: "\t"), skip("=") else { throw .field }
-            if let number: WrittenNumber = try value() { fields.append((text(name), number)) }
+            if let number: DecimalText = try value() { fields.append((text(name), number)) }
         } while skip(",")
         skipBlanks()
         let time: String = text(token())
@@ -68,10 +68,10 @@ struct LineScanner {
     }
 
     /// Nil for a string or a truth value.
-    private mutating func value() throws(Problem) -> WrittenNumber? {
+    private mutating func value() throws(Problem) -> DecimalText? {
         guard skip("\"") else {
             let written: ArraySlice<UInt8> = token()
-            if let number: WrittenNumber = WrittenNumber(written) { return number }
+            if let number = DecimalText(lineProtocol: written) { return number }
             guard Self.flags.contains(text(written)) else { throw .number }
             return nil
         }

@@ -32,7 +32,7 @@ package struct ProspectBody: Sendable {
                 isInString = isEscaped || byte != UInt8(ascii: "\"")
                 isEscaped = !isEscaped && byte == UInt8(ascii: "\\")
             } else if isInRows, depth == 2, byte == UInt8(ascii: ",") || byte == UInt8(ascii: "]") {
-                if !row.isEmpty { rows.append(ProspectPayment.read(row)) }
+                if !row.isEmpty { rows.append(payment) }
                 row.removeAll(keepingCapacity: true)
                 if byte == UInt8(ascii: ",") { continue }
                 (isInRows, depth) = (false, 1)
@@ -56,6 +56,10 @@ package struct ProspectBody: Sendable {
             }
         }
         return rows
+    }
+
+    private var payment: Row {
+        do { return .success(try ProspectPayment(json: row)) } catch { return .failure(error) }
     }
 
     /// Checks that the body was complete.

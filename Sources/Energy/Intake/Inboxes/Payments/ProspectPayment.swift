@@ -47,33 +47,26 @@ package struct ProspectPayment: Hashable, Sendable {
     package let device: ExternalID
     package let paid: Timestamp
     /// Nil if the sender does not state them.
-    package let days: Int?
+    package private(set) var days: Int?
     package let isReverted: Bool
     /// Empty if the sender states none.
     package let purpose: String
 
-    static func read(_ bytes: [UInt8]) -> Result<ProspectPayment, Problem> {
+    init(json bytes: [UInt8]) throws(Problem) {
         guard String(validating: bytes, as: UTF8.self) != nil,
             let row: Row = try? JSONDecoder().decode(Row.self, from: Data(bytes))
-        else { return .failure(.row) }
-        guard let id: String = row.id?.text, (1...idLimit).contains(id.utf8.count) else {
-            return .failure(.id)
-        }
-        guard let device: ExternalID = ExternalID(written: row.device?.text ?? "") else {
-            return .failure(.device)
-        }
-        guard let paid: Timestamp = time(row.paid?.text ?? "") else { return .failure(.time) }
-        var days: Int?
-        if let text: String = row.days?.text, !text.isEmpty {
-            guard let count: UInt64 = try? TypedValue.number(text), count <= dayLimit else {
-                return .failure(.days)
-            }
-            days = Int(count)
-        }
-        return .success(
-            ProspectPayment(
-                id: id, device: device, paid: paid, days: days,
-                isReverted: row.reverted?.text.isEmpty == false, purpose: row.purpose?.text ?? ""))
+        else { throw .row }
+        id = row.id?.text ?? ""
+        guard (1...Self.idLimit).contains(id.utf8.count) else { throw .id }
+        guard let device = ExternalID(written: row.device?.text ?? "") else { throw .device }
+        self.device = device
+        guard let paid: Timestamp = Self.time(row.paid?.text ?? "") else { throw .time }
+        self.paid = paid
+        isReverted = row.reverted?.text.isEmpty == false
+        purpose = row.purpose?.text ?? ""
+        guard let text: String = row.days?.text, !text.isEmpty else { return }
+        guard let count = try? TypedValue.number(text), count <= Self.dayLimit else { throw .days }
+        days = Int(count)
     }
 
     /// A time without an offset is UTC.
