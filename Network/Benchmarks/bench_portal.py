@@ -60,6 +60,7 @@ def main():
     from harness.portal_client import PASSWORD, Client, PortalNetwork
 
     PortalNetwork.setUpClass()
+    PortalNetwork.trial_because = "years of history"
     network = PortalNetwork()
     try:
         person = Client(network.port)

@@ -538,14 +538,14 @@ MESSAGES = {
         5: ("owed", "u64"),
     },
     "InspectionChanged": {
-        1: ("inspection", "u64"), 2: ("step", "enum"), 3: ("next_block", "bytes"),
+        1: ("inspection", "u64"), 2: ("step", "enum"), 3: ("next_block", "bytes"), 4: ("other_draws", "u64"),
     },
     "ProposalChanged": {
         1: ("proposal", "u64"), 2: ("status", "enum"), 3: ("approvals", "u32"), 4: ("quorum", "u32"),
         5: ("opens", "u64"), 6: ("expires", "u64"), 7: ("emergency", "bool"),
     },
     "SampledDevice": {
-        1: ("device", "u64"), 2: ("draws", "u32"), 3: ("watt_hours", "u64"),
+        1: ("device", "u64"), 2: ("draws", "u32"), 3: ("watt_hours", "u64"), 4: ("frame_watt_hours", "u64"),
     },
     "SeriesIssue": {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("offset", "u64"), 4: ("length", "u64"), 5: ("first", "u64"),

@@ -113,25 +113,26 @@ def drawn(seed: bytes, index: int, total: int) -> int:
     return int.from_bytes(tagged("drec/inspection-draw/v1", seed + index.to_bytes(8))[:16]) % total
 
 
-def upper_bound(mean: float, draws: int) -> float:
+def upper_bound(mean: float, draws: int, other_draws: int = 0) -> float:
     if mean >= 1:
         return 1.0
     low, high = mean, 1.0
     while high - low > 1e-13:
         share = (low + high) / 2
         divergence = (mean * math.log(mean / share) if mean else 0) + (1 - mean) * math.log((1 - mean) / (1 - share))
-        low, high = (share, high) if draws * divergence <= math.log(20) else (low, share)
+        low, high = (share, high) if draws * divergence <= math.log(20 * (1 + other_draws)) else (low, share)
     return high
 
 
-def false_share(finding: dict | None, claimed: int) -> float:
+def false_share(finding: dict | None, claimed: int, inside: int) -> float:
     if finding is None or finding["outcome"] in ("missing", "unreachable"):
         return 1.0
     # JSON has very large numbers as text.
-    return 0.0 if finding["outcome"] == "confirmed" else max(0.0, 1 - int(finding["supportedWattHours"]) / claimed)
+    shortfall = max(0, claimed - int(finding["supportedWattHours"]))
+    return 0.0 if finding["outcome"] == "confirmed" else min(1.0, shortfall / max(inside, 1))
 
 
-def check(archive: pathlib.Path, draw: int, steps: list[dict], next_block: bytes) -> dict:
+def check(archive: pathlib.Path, draw: int, steps: list[dict], change: dict) -> dict:
     reveal = steps[-1]
     plan = reveal["plan"]
     secret = bytes.fromhex(reveal["secret"])
@@ -141,17 +142,25 @@ def check(archive: pathlib.Path, draw: int, steps: list[dict], next_block: bytes
     devices = sorted(inside)
     ends = list(itertools.accumulate(inside[device] for device in devices))
     total = sum(inside.values())
-    seed = hashlib.sha256(secret + next_block).digest()
+    seed = hashlib.sha256(secret + bytes.fromhex(change["nextBlock"])).digest()
     hits = collections.Counter(devices[bisect.bisect_right(ends, drawn(seed, index, total))]
                                for index in range(plan["draws"] if total else 0))
     sample = {"frameWattHours": total, "devices": [
         {"device": f"D{device}", "draws": hits[device], "wattHours": claimed[device]} for device in sorted(hits)]}
+    if plan["ranges"] and any("frameWattHours" in one for one in reveal["sample"]["devices"]):
+        for one in sample["devices"]:
+            one["frameWattHours"] = inside[number(one["device"])]
+    elif plan["ranges"]:
+        # A sample of rules 9 does not state these, so any shortfall counts as the whole draw.
+        inside.clear()
     findings = {number(finding["device"]): finding for step in steps for finding in step["findings"]}
-    false_draws = sum(hits[device] * false_share(findings.get(device), claimed[device]) for device in sorted(hits))
+    false_draws = sum(hits[device] * false_share(findings.get(device), claimed[device], inside[device])
+                      for device in sorted(hits))
     mean = false_draws / plan["draws"] if total else 1.0
     is_committed = tagged("drec/inspection-plan/v1", secret + encoded).hex() == steps[0]["commitment"]
     return {"entry": draw, "holds": is_committed and sample == reveal["sample"], "frameWattHours": total,
-            "estimatePpm": math.floor(mean * 1e6 + 0.5), "atMostPpm": math.ceil(upper_bound(mean, plan["draws"]) * 1e6)}
+            "estimatePpm": math.floor(mean * 1e6 + 0.5),
+            "atMostPpm": math.ceil(upper_bound(mean, plan["draws"], change.get("otherDraws", 0)) * 1e6)}
 
 
 def inspections(archive: pathlib.Path) -> list[dict]:
@@ -161,7 +170,7 @@ def inspections(archive: pathlib.Path) -> list[dict]:
             action = json.loads(entry["data"])
             steps[entry["entry"] if action["step"] == "draw" else action["inspection"]].append(action)
     changes = [json.loads(event["data"]) for event in rows(archive, "events") if event["kind"] == "inspectionChanged"]
-    return [check(archive, change["inspection"], steps[change["inspection"]], bytes.fromhex(change["nextBlock"]))
+    return [check(archive, change["inspection"], steps[change["inspection"]], change)
             for change in changes if change["step"] == "reveal"]
 
 

@@ -51,12 +51,16 @@ package struct Standing: Hashable, Sendable {
         /// Marked by a recall that can still be dismissed.
         case recallOpen
         case recalled
-        /// Recalled, and its holder got another D-REC for it.
+        /// Recalled, and its holder got another D-REC for it or waived that.
         case recallReplaced
         /// Has energy of a suspended device, whose false energy was recalled in other D-RECs.
         case madeGood
         /// From before this node's snapshot, and possibly from a suspended device.
         case sourceUnknown
+        /// Named by a recall that has not marked it. It is doubted once that recall is confirmed.
+        case recallProposed
+        /// Issued under an approval of a banned reviewer, which no other has repeated.
+        case reviewerBanned
     }
 
     /// A verdict or note that applies to some D-RECs. Facts may overlap, repeat and reach beyond

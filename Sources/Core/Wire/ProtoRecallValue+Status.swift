@@ -29,3 +29,8 @@ extension ProtoRecallStatus {
     /// Whether it is confirmed, but may still be dismissed.
     package var isContestable: Bool { self == .confirmed || self == .appealed }
 }
+
+extension ProtoRecallTerms {
+    /// The seconds in which the false readings start.
+    package var period: Range<UInt64> { start..<(end == 0 ? .max : max(start, end)) }
+}

@@ -1294,6 +1294,9 @@ package nonisolated struct ProtoInspectionChanged: Sendable {
   /// in a reveal: the hash of the block after the draw's
   package var nextBlock: Data = Data()
 
+  /// in a reveal, from rules 10 on
+  package var otherDraws: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -3638,7 +3641,7 @@ nonisolated extension ProtoRecoveryChanged: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoInspectionChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".InspectionChanged"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}inspection\0\u{1}step\0\u{3}next_block\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}inspection\0\u{1}step\0\u{3}next_block\0\u{3}other_draws\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3649,6 +3652,7 @@ nonisolated extension ProtoInspectionChanged: SwiftProtobuf.Message, SwiftProtob
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.inspection) }()
       case 2: try { try decoder.decodeSingularEnumField(value: &self.step) }()
       case 3: try { try decoder.decodeSingularBytesField(value: &self.nextBlock) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.otherDraws) }()
       default: break
       }
     }
@@ -3664,6 +3668,9 @@ nonisolated extension ProtoInspectionChanged: SwiftProtobuf.Message, SwiftProtob
     if !self.nextBlock.isEmpty {
       try visitor.visitSingularBytesField(value: self.nextBlock, fieldNumber: 3)
     }
+    if self.otherDraws != 0 {
+      try visitor.visitSingularUInt64Field(value: self.otherDraws, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3671,6 +3678,7 @@ nonisolated extension ProtoInspectionChanged: SwiftProtobuf.Message, SwiftProtob
     if lhs.inspection != rhs.inspection {return false}
     if lhs.step != rhs.step {return false}
     if lhs.nextBlock != rhs.nextBlock {return false}
+    if lhs.otherDraws != rhs.otherDraws {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -711,6 +711,12 @@ package nonisolated struct ProtoBaselineValue: Sendable {
   /// recorded, and waiting to be issued
   package var waitingWattHours: UInt64 = 0
 
+  /// From rules 10 on:
+  package var formerReviewer: UInt64 = 0
+
+  /// log index of the approval that last ended a pause
+  package var resumed: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -734,6 +740,9 @@ package nonisolated struct ProtoDeviceApproval: Sendable {
 
   /// seconds; later windows are signed; 0: the meter is not checked
   package var meterChecked: UInt64 = 0
+
+  /// rules 10: the peak power that was stated then
+  package var panelWatts: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1861,58 +1870,90 @@ package nonisolated struct ProtoRecoveryValue: Sendable {
 }
 
 /// By the log index of its draw.
-package nonisolated struct ProtoInspectionValue: Sendable {
+package nonisolated struct ProtoInspectionValue: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var inspector: UInt64 = 0
+  package var inspector: UInt64 {
+    get {_storage._inspector}
+    set {_uniqueStorage()._inspector = newValue}
+  }
 
-  package var commitment: Data = Data()
+  package var commitment: Data {
+    get {_storage._commitment}
+    set {_uniqueStorage()._commitment = newValue}
+  }
 
-  package var document: UInt64 = 0
+  package var document: UInt64 {
+    get {_storage._document}
+    set {_uniqueStorage()._document = newValue}
+  }
 
   /// seconds
-  package var drawn: UInt64 = 0
+  package var drawn: UInt64 {
+    get {_storage._drawn}
+    set {_uniqueStorage()._drawn = newValue}
+  }
 
   /// of the draw's block
-  package var height: UInt64 = 0
+  package var height: UInt64 {
+    get {_storage._height}
+    set {_uniqueStorage()._height = newValue}
+  }
 
   /// seconds
-  package var deadline: UInt64 = 0
+  package var deadline: UInt64 {
+    get {_storage._deadline}
+    set {_uniqueStorage()._deadline = newValue}
+  }
 
   /// ascending by device
-  package var findings: [ProtoInspectionFinding] = []
+  package var findings: [ProtoInspectionFinding] {
+    get {_storage._findings}
+    set {_uniqueStorage()._findings = newValue}
+  }
 
   /// seconds; until then 0, and no fields below
-  package var revealed: UInt64 = 0
+  package var revealed: UInt64 {
+    get {_storage._revealed}
+    set {_uniqueStorage()._revealed = newValue}
+  }
 
   package var plan: ProtoInspectionPlan {
-    get {_plan ?? ProtoInspectionPlan()}
-    set {_plan = newValue}
+    get {_storage._plan ?? ProtoInspectionPlan()}
+    set {_uniqueStorage()._plan = newValue}
   }
   /// Returns true if `plan` has been explicitly set.
-  package var hasPlan: Bool {self._plan != nil}
+  package var hasPlan: Bool {_storage._plan != nil}
   /// Clears the value of `plan`. Subsequent reads from it will return its default value.
-  package mutating func clearPlan() {self._plan = nil}
+  package mutating func clearPlan() {_uniqueStorage()._plan = nil}
 
   package var sample: ProtoInspectionSample {
-    get {_sample ?? ProtoInspectionSample()}
-    set {_sample = newValue}
+    get {_storage._sample ?? ProtoInspectionSample()}
+    set {_uniqueStorage()._sample = newValue}
   }
   /// Returns true if `sample` has been explicitly set.
-  package var hasSample: Bool {self._sample != nil}
+  package var hasSample: Bool {_storage._sample != nil}
   /// Clears the value of `sample`. Subsequent reads from it will return its default value.
-  package mutating func clearSample() {self._sample = nil}
+  package mutating func clearSample() {_uniqueStorage()._sample = nil}
 
-  package var seed: Data = Data()
+  package var seed: Data {
+    get {_storage._seed}
+    set {_uniqueStorage()._seed = newValue}
+  }
+
+  /// rules 10: the draws with which its bound shares its risk
+  package var otherDraws: UInt64 {
+    get {_storage._otherDraws}
+    set {_uniqueStorage()._otherDraws = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _plan: ProtoInspectionPlan? = nil
-  fileprivate var _sample: ProtoInspectionSample? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// By the height of a block that follows a draw.
@@ -1923,6 +1964,46 @@ package nonisolated struct ProtoSeedBlockValue: Sendable {
 
   /// 32 zero bytes until the block after it has ended
   package var hash: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A recall that was opened under rules 10. Proofs contain RecallValue, which therefore cannot grow.
+package nonisolated struct ProtoRestrictionValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// seconds; the end of the restrictions without a confirmation
+  package var until: UInt64 = 0
+
+  /// seconds; the last one before it expires or lapses; 0: never
+  package var ends: UInt64 = 0
+
+  /// log index; 0: not yet
+  package var confirmed: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A reviewer's dealings with one producer, from rules 10 on.
+package nonisolated struct ProtoDealingsValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// seconds; the start of its latest seven days
+  package var restricted: UInt64 = 0
+
+  /// seconds; after a dismissal
+  package var barredUntil: UInt64 = 0
+
+  /// it has signed the producer's devices or readings
+  package var acted: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2345,7 +2426,7 @@ nonisolated extension ProtoDeviceMonthValue: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BaselineValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0\u{3}former_reviewer\0\u{1}resumed\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2359,6 +2440,8 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.assignedUntil) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._approval) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.waitingWattHours) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.formerReviewer) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.resumed) }()
       default: break
       }
     }
@@ -2387,6 +2470,12 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.waitingWattHours != 0 {
       try visitor.visitSingularUInt64Field(value: self.waitingWattHours, fieldNumber: 6)
     }
+    if self.formerReviewer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.formerReviewer, fieldNumber: 7)
+    }
+    if self.resumed != 0 {
+      try visitor.visitSingularUInt64Field(value: self.resumed, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2397,6 +2486,8 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.assignedUntil != rhs.assignedUntil {return false}
     if lhs._approval != rhs._approval {return false}
     if lhs.waitingWattHours != rhs.waitingWattHours {return false}
+    if lhs.formerReviewer != rhs.formerReviewer {return false}
+    if lhs.resumed != rhs.resumed {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2404,7 +2495,7 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DeviceApproval"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{3}first_day\0\u{1}watts\0\u{3}meter_checked\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{3}first_day\0\u{1}watts\0\u{3}meter_checked\0\u{3}panel_watts\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2416,6 +2507,7 @@ nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf.
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.firstDay) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.watts) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.meterChecked) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.panelWatts) }()
       default: break
       }
     }
@@ -2434,6 +2526,9 @@ nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf.
     if self.meterChecked != 0 {
       try visitor.visitSingularUInt64Field(value: self.meterChecked, fieldNumber: 4)
     }
+    if self.panelWatts != 0 {
+      try visitor.visitSingularUInt64Field(value: self.panelWatts, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2442,6 +2537,7 @@ nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.firstDay != rhs.firstDay {return false}
     if lhs.watts != rhs.watts {return false}
     if lhs.meterChecked != rhs.meterChecked {return false}
+    if lhs.panelWatts != rhs.panelWatts {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4769,83 +4865,146 @@ nonisolated extension ProtoRecoveryValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoInspectionValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".InspectionValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}inspector\0\u{1}commitment\0\u{1}document\0\u{1}drawn\0\u{1}height\0\u{1}deadline\0\u{1}findings\0\u{1}revealed\0\u{1}plan\0\u{1}sample\0\u{1}seed\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}inspector\0\u{1}commitment\0\u{1}document\0\u{1}drawn\0\u{1}height\0\u{1}deadline\0\u{1}findings\0\u{1}revealed\0\u{1}plan\0\u{1}sample\0\u{1}seed\0\u{3}other_draws\0")
+
+  fileprivate class _StorageClass {
+    var _inspector: UInt64 = 0
+    var _commitment: Data = Data()
+    var _document: UInt64 = 0
+    var _drawn: UInt64 = 0
+    var _height: UInt64 = 0
+    var _deadline: UInt64 = 0
+    var _findings: [ProtoInspectionFinding] = []
+    var _revealed: UInt64 = 0
+    var _plan: ProtoInspectionPlan? = nil
+    var _sample: ProtoInspectionSample? = nil
+    var _seed: Data = Data()
+    var _otherDraws: UInt64 = 0
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _inspector = source._inspector
+      _commitment = source._commitment
+      _document = source._document
+      _drawn = source._drawn
+      _height = source._height
+      _deadline = source._deadline
+      _findings = source._findings
+      _revealed = source._revealed
+      _plan = source._plan
+      _sample = source._sample
+      _seed = source._seed
+      _otherDraws = source._otherDraws
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.inspector) }()
-      case 2: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
-      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
-      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.drawn) }()
-      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.height) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.deadline) }()
-      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.findings) }()
-      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.revealed) }()
-      case 9: try { try decoder.decodeSingularMessageField(value: &self._plan) }()
-      case 10: try { try decoder.decodeSingularMessageField(value: &self._sample) }()
-      case 11: try { try decoder.decodeSingularBytesField(value: &self.seed) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._inspector) }()
+        case 2: try { try decoder.decodeSingularBytesField(value: &_storage._commitment) }()
+        case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._document) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._drawn) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._height) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._deadline) }()
+        case 7: try { try decoder.decodeRepeatedMessageField(value: &_storage._findings) }()
+        case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._revealed) }()
+        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._plan) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._sample) }()
+        case 11: try { try decoder.decodeSingularBytesField(value: &_storage._seed) }()
+        case 12: try { try decoder.decodeSingularUInt64Field(value: &_storage._otherDraws) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if self.inspector != 0 {
-      try visitor.visitSingularUInt64Field(value: self.inspector, fieldNumber: 1)
-    }
-    if !self.commitment.isEmpty {
-      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 2)
-    }
-    if self.document != 0 {
-      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 3)
-    }
-    if self.drawn != 0 {
-      try visitor.visitSingularUInt64Field(value: self.drawn, fieldNumber: 4)
-    }
-    if self.height != 0 {
-      try visitor.visitSingularUInt64Field(value: self.height, fieldNumber: 5)
-    }
-    if self.deadline != 0 {
-      try visitor.visitSingularUInt64Field(value: self.deadline, fieldNumber: 6)
-    }
-    if !self.findings.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.findings, fieldNumber: 7)
-    }
-    if self.revealed != 0 {
-      try visitor.visitSingularUInt64Field(value: self.revealed, fieldNumber: 8)
-    }
-    try { if let v = self._plan {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
-    } }()
-    try { if let v = self._sample {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
-    } }()
-    if !self.seed.isEmpty {
-      try visitor.visitSingularBytesField(value: self.seed, fieldNumber: 11)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._inspector != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._inspector, fieldNumber: 1)
+      }
+      if !_storage._commitment.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._commitment, fieldNumber: 2)
+      }
+      if _storage._document != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._document, fieldNumber: 3)
+      }
+      if _storage._drawn != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._drawn, fieldNumber: 4)
+      }
+      if _storage._height != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._height, fieldNumber: 5)
+      }
+      if _storage._deadline != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._deadline, fieldNumber: 6)
+      }
+      if !_storage._findings.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._findings, fieldNumber: 7)
+      }
+      if _storage._revealed != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._revealed, fieldNumber: 8)
+      }
+      try { if let v = _storage._plan {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._sample {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      if !_storage._seed.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._seed, fieldNumber: 11)
+      }
+      if _storage._otherDraws != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._otherDraws, fieldNumber: 12)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoInspectionValue, rhs: ProtoInspectionValue) -> Bool {
-    if lhs.inspector != rhs.inspector {return false}
-    if lhs.commitment != rhs.commitment {return false}
-    if lhs.document != rhs.document {return false}
-    if lhs.drawn != rhs.drawn {return false}
-    if lhs.height != rhs.height {return false}
-    if lhs.deadline != rhs.deadline {return false}
-    if lhs.findings != rhs.findings {return false}
-    if lhs.revealed != rhs.revealed {return false}
-    if lhs._plan != rhs._plan {return false}
-    if lhs._sample != rhs._sample {return false}
-    if lhs.seed != rhs.seed {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._inspector != rhs_storage._inspector {return false}
+        if _storage._commitment != rhs_storage._commitment {return false}
+        if _storage._document != rhs_storage._document {return false}
+        if _storage._drawn != rhs_storage._drawn {return false}
+        if _storage._height != rhs_storage._height {return false}
+        if _storage._deadline != rhs_storage._deadline {return false}
+        if _storage._findings != rhs_storage._findings {return false}
+        if _storage._revealed != rhs_storage._revealed {return false}
+        if _storage._plan != rhs_storage._plan {return false}
+        if _storage._sample != rhs_storage._sample {return false}
+        if _storage._seed != rhs_storage._seed {return false}
+        if _storage._otherDraws != rhs_storage._otherDraws {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4876,6 +5035,86 @@ nonisolated extension ProtoSeedBlockValue: SwiftProtobuf.Message, SwiftProtobuf.
 
   package static func ==(lhs: ProtoSeedBlockValue, rhs: ProtoSeedBlockValue) -> Bool {
     if lhs.hash != rhs.hash {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRestrictionValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RestrictionValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}until\0\u{1}ends\0\u{1}confirmed\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.until) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.ends) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.confirmed) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.until != 0 {
+      try visitor.visitSingularUInt64Field(value: self.until, fieldNumber: 1)
+    }
+    if self.ends != 0 {
+      try visitor.visitSingularUInt64Field(value: self.ends, fieldNumber: 2)
+    }
+    if self.confirmed != 0 {
+      try visitor.visitSingularUInt64Field(value: self.confirmed, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRestrictionValue, rhs: ProtoRestrictionValue) -> Bool {
+    if lhs.until != rhs.until {return false}
+    if lhs.ends != rhs.ends {return false}
+    if lhs.confirmed != rhs.confirmed {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDealingsValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".DealingsValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}restricted\0\u{3}barred_until\0\u{1}acted\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.restricted) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.barredUntil) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.acted) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.restricted != 0 {
+      try visitor.visitSingularUInt64Field(value: self.restricted, fieldNumber: 1)
+    }
+    if self.barredUntil != 0 {
+      try visitor.visitSingularUInt64Field(value: self.barredUntil, fieldNumber: 2)
+    }
+    if self.acted != false {
+      try visitor.visitSingularBoolField(value: self.acted, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDealingsValue, rhs: ProtoDealingsValue) -> Bool {
+    if lhs.restricted != rhs.restricted {return false}
+    if lhs.barredUntil != rhs.barredUntil {return false}
+    if lhs.acted != rhs.acted {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -3605,6 +3605,9 @@ package nonisolated struct ProtoSampledDevice: Sendable {
   /// all of its energy in the period, also outside the plan's ranges
   package var wattHours: UInt64 = 0
 
+  /// rules 10: the part within them; 0 if the plan has none
+  package var frameWattHours: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -8819,7 +8822,7 @@ nonisolated extension ProtoInspectionFinding: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoSampledDevice: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SampledDevice"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}draws\0\u{3}watt_hours\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}draws\0\u{3}watt_hours\0\u{3}frame_watt_hours\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -8830,6 +8833,7 @@ nonisolated extension ProtoSampledDevice: SwiftProtobuf.Message, SwiftProtobuf._
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.draws) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.wattHours) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.frameWattHours) }()
       default: break
       }
     }
@@ -8845,6 +8849,9 @@ nonisolated extension ProtoSampledDevice: SwiftProtobuf.Message, SwiftProtobuf._
     if self.wattHours != 0 {
       try visitor.visitSingularUInt64Field(value: self.wattHours, fieldNumber: 3)
     }
+    if self.frameWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.frameWattHours, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -8852,6 +8859,7 @@ nonisolated extension ProtoSampledDevice: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.device != rhs.device {return false}
     if lhs.draws != rhs.draws {return false}
     if lhs.wattHours != rhs.wattHours {return false}
+    if lhs.frameWattHours != rhs.frameWattHours {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -37,7 +37,7 @@ struct CopyChecks {
         let key: Key = Key(device: result.device, firstDay: result.quarter.days.lowerBound)
         if let twin = twins[key] { result.findings.append(twin) }
         guard let echo = echoes[key], let source = echo.source else { return }
-        if echo.lagDays >= Self.echoDays {
+        if abs(echo.lagDays) >= Self.echoDays {
             result.findings.append(echo)
         } else if !result.followsWeather {
             // Of two distant devices with the same weather, one may only have a mistyped position.
@@ -72,6 +72,11 @@ struct CopyChecks {
             let ratio = values.ratio(to: earlier)
         else { return }
         let factor: Double = ratio * device.facts.kilowatts / original.facts.kilowatts
+        if let other = backdated(Int(source.device), on: Int(source.day), copying: key, lag: lag) {
+            twins[other] = Finding(
+                detector: .twin, value: 1 / factor, source: key.device, lagDays: -lag)
+            return
+        }
         twins[key] = Finding(
             detector: .twin, value: factor, source: Int(source.device), lagDays: lag)
     }
@@ -94,7 +99,24 @@ struct CopyChecks {
         guard series.correlation(with: series, over: days, lag: 7).map({ $0 < 0.5 }) != false else {
             return
         }
+        if let other = backdated(
+            source, on: days.lowerBound + days.count / 2 - lag, copying: key, lag: lag)
+        {
+            echoes[other] = Finding(
+                detector: .echo, value: correlation, source: copy, lagDays: -lag)
+            return
+        }
         echoes[key] = Finding(detector: .echo, value: correlation, source: source, lagDays: lag)
+    }
+
+    /// The quarter of readings with earlier dates, if they were recorded later and so are the copy.
+    private func backdated(_ device: Int, on day: Int, copying key: Key, lag: Int) -> Key? {
+        let quarter: Quarter = .init(day: day)
+        guard lag >= Self.echoDays, device != key.device,
+            let own = devices[device].recorded[quarter],
+            let other = devices[key.device].recorded[Quarter(day: key.firstDay)], own > other
+        else { return nil }
+        return Key(device: device, firstDay: quarter.days.lowerBound)
     }
 }
 

@@ -61,6 +61,10 @@ extension Finding {
             Phrase(
                 "These are the readings of {device} times {factor}.",
                 ["device": source, "factor": Self.number(value, places: 2)])
+        case _ where lagDays < 0:
+            Phrase(
+                "These readings repeat the weather that {device} recorded for later days.",
+                ["device": source])
         case _ where lagDays < 2:
             Phrase(
                 "It has the same weather as {device}, which is over 300 km away.",

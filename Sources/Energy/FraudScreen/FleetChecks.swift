@@ -13,7 +13,9 @@ struct FleetChecks {
         guard device.daily[days].isEnough, correlations.count >= 3,
             let best = correlations.max(), let worst = correlations.min()
         else { return }
-        if device.facts.isOnGrid, best <= 0.35, device.sunShares(over: days).mean >= 0.3 {
+        if device.facts.during(days).isOnGrid, best <= 0.35,
+            device.sunShares(over: days).mean >= 0.3
+        {
             if device.daily.isDayOff(from: mates, over: days) {
                 result.question = .date
             } else {

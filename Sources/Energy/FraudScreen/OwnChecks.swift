@@ -16,7 +16,7 @@ struct OwnChecks {
                 result.question = .clock(hours: Int(error.rounded()))
                 return
             }
-            if device.facts.isOnGrid {
+            if device.facts.during(result.quarter.days).isOnGrid {
                 result.findings.append(Finding(detector: .night, value: hours.excessShare))
             }
         }
@@ -26,7 +26,8 @@ struct OwnChecks {
         if brightness >= 0.75 {
             result.findings.append(Finding(detector: .bright, value: brightness))
         }
-        if device.facts.isOnGrid, earlierBrightness.count >= 4, brightness >= 0.5,
+        if device.facts.during(result.quarter.days).isOnGrid, earlierBrightness.count >= 4,
+            brightness >= 0.5,
             let best = earlierBrightness.max(), brightness >= 1.12 * best
         {
             result.findings.append(Finding(detector: .rise, value: brightness / best))

@@ -10,11 +10,21 @@ package struct ScreenedDevice: Sendable {
         /// Any number that the devices of one owner share.
         package var owner: Int
 
+        /// The facts before each change, ascending. The day has a fraction, and counts from 1970.
+        package var earlier: [(until: Double, facts: Facts)] = []
+
         package init(position: Position, kilowatts: Double, isOnGrid: Bool, owner: Int) {
             self.position = position
             self.kilowatts = kilowatts
             self.isOnGrid = isOnGrid
             self.owner = owner
+        }
+
+        /// The facts that were stated for a time.
+        func asOf(day: Double) -> Facts { earlier.first { day < $0.until }?.facts ?? self }
+
+        package func during(_ days: Range<Int>) -> Facts {
+            asOf(day: Double(days.lowerBound + days.upperBound) / 2)
         }
     }
 
@@ -26,6 +36,8 @@ package struct ScreenedDevice: Sendable {
     /// The largest of 1, 10, 100 and 1,000 Wh that divides all readings.
     let stepWattHours: Double
     let hours: [Quarter: HourProfile]
+    /// The mean ledger entry of each quarter's readings; empty for files.
+    var recorded: [Quarter: Double] = [:]
 
     /// Whether so many days of a quarter count that it can be compared with the weather.
     package func hasEnoughDays(in quarter: Quarter) -> Bool { daily[quarter.days].isEnough }
@@ -49,27 +61,38 @@ package struct DeviceReadings: Sendable {
     private var wattHours: DailySeries = DailySeries()
     private var coveredHours: DailySeries = DailySeries()
     private var longReadings: [(days: Range<Int>, wattHoursPerDay: Double)] = []
+    private var entries: [Quarter: (sum: Double, count: Double)] = [:]
     private var stepWattHours: UInt64 = 1_000
     private var hours: [Quarter: HourProfile] = [:]
 
     package init(_ facts: ScreenedDevice.Facts) { self.facts = facts }
 
     /// - Parameter seconds: since 1970.
-    package mutating func add(wattHours energy: UInt64, in seconds: Range<UInt64>) {
+    package mutating func add(
+        wattHours energy: UInt64, in seconds: Range<UInt64>, entry: UInt64? = nil
+    ) {
         let length: Double = Double(seconds.upperBound - seconds.lowerBound) / 3_600
         let start: Double = facts.position.solarTime(atSecond: Double(seconds.lowerBound))
         let end: Double = start + length / 24
         guard start >= 0, length > 0, length <= Self.longestHours else { return }
         while !energy.isMultiple(of: stepWattHours) { stepWattHours /= 10 }
+        // As if the device had always had today's size.
+        let then: ScreenedDevice.Facts = facts.asOf(day: Double(seconds.lowerBound) / 86_400)
+        let scaled: Double = Double(energy) * (facts.kilowatts / then.kilowatts)
         guard length <= Self.hoursOfWholeDay.upperBound else {
             let days: Range<Int> = Int(start.rounded())..<Int(end.rounded())
-            return longReadings.append((days, Double(energy) * 24 / length))
+            return longReadings.append((days, scaled * 24 / length))
         }
         let day: Int = Int((start + end) / 2)
-        wattHours.add(Double(energy), on: day)
+        wattHours.add(scaled, on: day)
+        if let entry {
+            let quarter: Quarter = .init(day: day)
+            entries[quarter, default: (0, 0)].sum += Double(entry)
+            entries[quarter, default: (0, 0)].count += 1
+        }
         coveredHours.add(length, on: day)
         guard length <= 1, energy > 0 else { return }
-        hours[Quarter(day: day), default: HourProfile()].add(Double(energy), in: start..<end, facts)
+        hours[Quarter(day: day), default: HourProfile()].add(scaled, in: start..<end, facts)
     }
 
     /// Hands the readings over, and is empty afterwards.
@@ -88,6 +111,6 @@ package struct DeviceReadings: Sendable {
         defer { self = DeviceReadings(facts) }
         return ScreenedDevice(
             facts: facts, daily: wattHours, spread: spread, stepWattHours: Double(stepWattHours),
-            hours: hours)
+            hours: hours, recorded: entries.mapValues { $0.sum / $0.count })
     }
 }

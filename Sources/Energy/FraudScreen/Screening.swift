@@ -70,7 +70,7 @@ package struct Screening {
             .filter { irradiance[$0].daily[days].isEnough }
             .map { .init(id: $0, group: $0, position: irradiance[$0].position) }
         return Surroundings(
-            onGrid: places(active.filter { devices[$0].facts.isOnGrid }) {
+            onGrid: places(active.filter { devices[$0].facts.during(days).isOnGrid }) {
                 devices[$0].facts.owner
             },
             byOwner: Dictionary(grouping: active) { devices[$0].facts.owner }

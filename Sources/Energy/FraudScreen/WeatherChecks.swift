@@ -32,8 +32,9 @@ struct WeatherChecks {
             return
         }
         // A device with much less than its neighbours may be curtailed, and then follows its load.
-        let takesAllSun: Bool = device.facts.isOnGrid && share(of: values) >= 0.8
-        let beatsAll: Bool = !device.facts.isOnGrid && level.map { $0.value >= 1.05 } == true
+        let takesAllSun: Bool = device.facts.during(days).isOnGrid && share(of: values) >= 0.8
+        let beatsAll: Bool =
+            !device.facts.during(days).isOnGrid && level.map { $0.value >= 1.05 } == true
         if best <= 0.35, takesAllSun || beatsAll {
             result.findings.append(
                 Finding(detector: .weather, value: best, compared: references.count))

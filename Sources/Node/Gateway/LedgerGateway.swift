@@ -106,6 +106,10 @@ package protocol LedgerGateway: Sendable {
     func inspections(covering ranges: [DRECRange]) async throws -> InspectionCoverage
     /// Nil if there is no such recall.
     func scope(ofRecall entry: LogIndex) async throws -> RecallScope?
+
+    /// The D-RECs that a producer can give for recalled ones, of some devices or of all.
+    func replacements(of producer: AccountID, from devices: DeviceRanges?) async throws
+        -> RecallScope
     /// The D-RECs that a recall of some readings has to name.
     func scope(of readings: FalseReadings) async throws -> RecallScope
     /// Nil where a part of the range was never minted.

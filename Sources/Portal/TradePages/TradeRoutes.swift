@@ -107,10 +107,14 @@ package struct TradeRoutes: Sendable {
             router.get(thread) { try await CasesPage(visit: $0).page($0.number, $0.form) }
             router.postFiles(thread) { try await CasesPage(visit: $0).change(kind, $0.number, $1) }
         }
-        router.get(.recalls) { try await RecallPage(visit: $0).list($0.form) }
-        router.postFiles(.recalls) { try await RecallPage(visit: $0).open($1) }
-        router.get(.recall.route) { try await RecallPage(visit: $0).page($0.number, $0.form) }
-        router.postFiles(.recall.route) { try await RecallPage(visit: $0).change($0.number, $1) }
+        router.get(.recalls) { try await RecallPage(visit: $0, claims: claims).list($0.form) }
+        router.postFiles(.recalls) { try await RecallPage(visit: $0, claims: claims).open($1) }
+        router.get(.recall.route) {
+            try await RecallPage(visit: $0, claims: claims).page($0.number, $0.form)
+        }
+        router.postFiles(.recall.route) {
+            try await RecallPage(visit: $0, claims: claims).change($0.number, $1)
+        }
         let reports: ReportPage = ReportPage(pages: router.gate.pages)
         router.open(.get, .abuseReport) { query, _ in reports.page(FormState(values: query)) }
         router.open(.post, .abuseReport) { form, _ in try await reports.receive(form) }

@@ -10,6 +10,10 @@ package struct ArchiveCheck {
     private static let viewsWithoutRecalls: String =
         "f85add5ec18caf6be793e871474892e56858ac9cb1d3eb32d4297dd1b654fc13"
 
+    /// The same in 0.11.0. It may show a recall as in force for too long, but hides none.
+    private static let viewsOfRules9: String =
+        "144a4ebb9aab3d84b0832b892de2d2a0dea925021782fe2f322011305428382a"
+
     package let manifest: Manifest
     /// The time of the last entry in the tables.
     package private(set) var time: Timestamp?
@@ -67,6 +71,7 @@ package struct ArchiveCheck {
     private mutating func checkOtherFiles() throws {
         for (name, bytes) in ArchiveFolder.queries {
             let found: [UInt8] = try folder.bytes(folder.path(name))
+            if name == "views.sql", Digest.sha256(found).hex == Self.viewsOfRules9 { continue }
             if name == "views.sql", Digest.sha256(found).hex == Self.viewsWithoutRecalls {
                 knowsRecalls = false
             } else if found != bytes {

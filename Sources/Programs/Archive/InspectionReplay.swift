@@ -21,6 +21,7 @@ struct InspectionReplay {
     private struct Reveal {
         let action: ProtoInspect
         let seed: Digest
+        let otherDraws: UInt64
     }
 
     private var commitments: [UInt64: Data] = [:]
@@ -50,7 +51,7 @@ struct InspectionReplay {
         guard action.step == .reveal else { return }
         let seed: Digest = ProtoInspectionPlan.seed(
             secret: Array(action.secret), nextBlock: Array(change.nextBlock))
-        reveals.append(Reveal(action: action, seed: seed))
+        reveals.append(Reveal(action: action, seed: seed, otherDraws: change.otherDraws))
     }
 
     /// Reads the placements once more, after they were compared with the log.
@@ -68,13 +69,16 @@ struct InspectionReplay {
         }
         return zip(reveals, frames).map { reveal, frame in
             let action: ProtoInspect = reveal.action
-            let sample: ProtoInspectionSample = frame.sample(seed: reveal.seed, owner: owner)
+            var sample: ProtoInspectionSample = frame.sample(seed: reveal.seed, owner: owner)
+            if action.sample == action.sample.forOlderRules { sample = sample.forOlderRules }
             let commitment: Data = Data(action.plan.commitment(secret: Array(action.secret)).bytes)
             return CheckedInspection(
                 entry: LogIndex(action.inspection),
                 holds: sample == action.sample && commitments[action.inspection] == commitment,
                 frameWattHours: sample.frameWattHours,
-                bound: InspectionBound(sample, findings[action.inspection] ?? []))
+                bound: InspectionBound(
+                    sample, findings[action.inspection] ?? [], of: action.plan,
+                    otherDraws: reveal.otherDraws))
         }
     }
 

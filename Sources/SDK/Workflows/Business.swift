@@ -105,6 +105,7 @@ package struct Business: Sendable {
         case .approve: try await consequences(ofApproving: &input)
         case .publishInspection: try await ownInspection(&input).consequencesOfPublishing()
         case .reject: try await consequences(ofRejecting: &input)
+        case .replace: try await consequences(ofReplacing: &input)
         default: nil
         }
     }

@@ -52,6 +52,21 @@ class TimeZoneTests(RunningNetwork):
         self.assertEqual(self.counters(1, [2_147_483_647, 5_010, 5_020, 5_040], REFUSED)["refused"], 1)
         self.assertEqual([energy for _, energy in self.recorded() if energy], [10, 20])
 
+    def test_a_jump_during_a_suspension_is_not_issued_afterwards(self):
+        self.counters(1, [100_000, 110_000], 0)
+        self.drec("device", "suspend", self.number, "--reason", "other", "--note", "Check", *self.initiative)
+        self.counters(3, [120_000, 1_030_000, 1_040_000], REFUSED)
+        self.drec("device", "reinstate", self.number, *self.initiative)
+        self.counters(25, [1_240_000, 1_250_000], 0)
+        self.assertEqual([energy for _, energy in self.recorded() if energy], [10_000, 210_000, 10_000])
+
+    def test_a_shifted_file_of_two_rows_counts_once(self):
+        text = "Time,Yield (Wh)\n2025-06-01 11:00,7412\n2025-06-01 12:00,8135\n"
+        self.submit(text, "--kind", "history", *UTC)
+        self.assertEqual(self.submit(text, "--kind", "history", *LOCAL, code=REFUSED)["refused"], 2)
+        self.submit(text, "--kind", "history", *LOCAL, "--replace")
+        self.assertEqual(self.recorded(), [("2025-06-01T08:00:00Z", 7412), ("2025-06-01T09:00:00Z", 8135)])
+
     def test_a_later_file_may_begin_with_the_last_value_before_a_wrap(self):
         self.counters(1, [9_990_000, 9_993_000], 0)
         self.counters(3, [9_998_000, 2_000, 6_000, 12_000], REFUSED)

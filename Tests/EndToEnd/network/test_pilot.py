@@ -36,6 +36,8 @@ class Pilot(Consortium):
         self.generated = collections.Counter()
         #: The kWh of each sale, by its number.
         self.sold = {}
+        #: The Wh that were reported for a recalled device, and so are never issued.
+        self.paused = 0
 
     def act(self, service, line):
         self.catch_up(service)
@@ -49,9 +51,9 @@ class Pilot(Consortium):
         )
         return f" --key {self.first.home}/{kind}.key --account {account}"
 
-    def register(self, kind, sponsor):
-        key = self.folder / f"{kind}.key"
-        done = sponsor.sign(f"account register --kind {kind} --name {kind} --country KEN --new-key {key}")
+    def register(self, kind, sponsor, name=None):
+        key = self.folder / f"{name or kind}.key"
+        done = sponsor.sign(f"account register --kind {kind} --name {name or kind} --country KEN --new-key {key}")
         return f" --key {key} --account {done.stdout.split()[0]}"
 
     def log_in(self, member, login, signs):
@@ -67,6 +69,7 @@ class Pilot(Consortium):
 
     def the_first_day_needs_no_notice(self):
         self.auditor = self.admit("auditor", "Clear View Audits")
+        self.metering = self.admit("metering-operator", "Rift Metering")
         registrar = self.admit("registry", "Example Registry").split()[-1]
         line = manual("First-day", "programme set", {"/usr/share/drec/genesis": f"'{ROOT}/Genesis'", "A7": registrar})
         self.approve(number_in(self.first.sign(line)), "south", "east")
@@ -207,13 +210,60 @@ class Pilot(Consortium):
         node.drec("verify claim.zip --genesis node/genesis.json")
         assert node.get("/v1/totals")["redeemedKilowattHours"] == 500
 
+    def report_month(self, device, months_ago, kilowatt_hours):
+        start = self.today - datetime.timedelta(31 * months_ago)
+        row = f"plant-{device},{start},{start + datetime.timedelta(30)},{kilowatt_hours}000"
+        (self.folder / "month.csv").write_text(f"device,start,end,wh\n{row}\n")
+        self.act(self.first.observer, f"readings submit {self.folder}/month.csv" + self.cheat)
+        self.generated[device] += 1_000 * kilowatt_hours
+
+    def a_cheat_cannot_stop_its_recall(self):
+        """D4 is invented, and D5 is real."""
+        node = self.first.observer
+        self.cheat = self.register("developer", self.first, "cheat")
+        large, small = (self.register("buyer", self.first, name) for name in ("large", "small"))
+        reviewers = [signs.split()[-1] for signs in (self.auditor, self.metering)]
+
+        def usable():
+            owners = [signs.split()[-1] for signs in (self.cheat, large, small)]
+            lots = [node.get(f"/v1/lots?owner={owner}")["items"] for owner in owners]
+            return [sum(lot["kilowattHours"] for lot in own if lot["standing"] == "available") for own in lots]
+
+        for number in (4, 5):
+            self.act(node, f"device register --external-id plant-D{number} --capacity-kw 100 --country KEN "
+                     f"--commissioned 2024-0{number}-01 --latitude -1.{number} --longitude 36.8" + self.cheat)
+        papers = node.drec(f"document send --to {reviewers[0]} --subject Plants --devices D4..5 --note Both" + self.cheat)
+        node.drec(f"review approve {number_in(papers)} --from 2025-01-01" + self.auditor)
+        # All of these months must lie in one year, since a replacement may not be older.
+        first = 4 if self.today.month > 5 else self.today.month + 5
+        self.report_month("D4", first, 10_000)
+        node.drec(f"transfer 6000kWh --to {large.split()[-1]}" + self.cheat)
+        node.drec(f"transfer 4000kWh --to {small.split()[-1]}" + self.cheat)
+        self.report_month("D5", first, 5_000)
+        recall = number_in(node.drec(f"recall open D4 --note Invented --to {reviewers[1]}" + self.auditor))
+        for reviewer in reviewers:
+            node.drec(f"account delegation set {reviewer} --roles attesting" + self.cheat)
+        assert "814" in node.drec(f"transfer 1kWh --to {small.split()[-1]}" + self.cheat, 1).stderr
+        self.report_month("D4", first - 1, 11_000)
+        self.paused += 11_000_000
+        self.act(self.south.observer, f"recall confirm {recall} --yes" + self.metering)
+        self.act(node, f"recall replace {recall}" + self.cheat)
+        assert usable() == [0, 3_000, 2_000]
+        self.pass_days(31)
+        self.act(node, f"recall replace {recall} --settled" + small)
+        self.report_month("D5", first, 4_000)
+        node.drec(f"recall replace {recall}" + large)
+        assert usable() == [1_000, 6_000, 2_000]
+        assert node.get("/v1/devices/D4")["waitingWattHours"] == self.paused
+        node.drec(f"transfer 1000kWh --to {small.split()[-1]}" + self.cheat)
+
     def the_books_agree(self):
         poll("all nodes agree", lambda: len({service.get("/v1/status")["headHash"] for service in self.running}) == 1)
         node = self.members["fifth"].observer
         for device, energy in self.generated.items():
             assert sum(month["wattHours"] for month in node.get(f"/v1/devices/{device}/months")["items"]) == energy
         series = [series for pool in node.json("pool list")["items"] for series in pool["series"]]
-        assert sum(int(one["issuedWattHours"]) for one in series) == self.generated.total()
+        assert sum(int(one["issuedWattHours"]) for one in series) == self.generated.total() - self.paused
         for sale, quantity in self.sold.items():
             for reader, signs in ((node, self.buyer), (self.south.observer, self.seller)):
                 shown = reader.drec(f"sale show {sale}" + signs).stdout
@@ -236,4 +286,5 @@ def test_a_year_of_a_pilot():
     pilot.a_member_leaves()
     pilot.a_member_loses_its_disk()
     pilot.the_buyer_reports()
+    pilot.a_cheat_cannot_stop_its_recall()
     pilot.the_books_agree()

@@ -35,6 +35,9 @@ class RecallWalkTests(PortalWalk):
             days = self.write("days.csv", "".join(["device,start,end,wh\n", *reads("ROOF", range(4), 40_000)]))
             self.drec("reads", "submit", days, *owner)
             self.drec("transfer", "60kWh", "--to", buyer, "--yes", *owner)
+            self.device(owner, "SHED")
+            real = self.write("real.csv", "".join(["device,start,end,wh\n", *reads("SHED", range(2), 40_000)]))
+            self.drec("reads", "submit", real, *owner)
             self.drec("document", "send", "--to", first, "--subject", "Roof", "--note", "Invoice",
                       "--devices", device, *owner)
 
@@ -62,7 +65,10 @@ class RecallWalkTests(PortalWalk):
             self.enter(page, f"hana{mark}", owner)
             page.click(".tasks li:has-text('You owe 60 kWh') a")
             page.click("tbody tr:first-child a")
-            self.decide(page, "Replace the certificates", "This cannot be undone", "Yes, replace them")
+            self.look(page)
+            page.click("button:has-text('Replace the certificates')")
+            self.assertIn("-2023-161..220", page.inner_text("main"))
+            page.click("button:has-text('Yes, replace them')")
             [recall] = self.json("recall", "list", "--producer", producer)["items"]
             self.assertEqual((recall["owedKilowattHours"], recall["replacedKilowattHours"]), (0, 60))
 

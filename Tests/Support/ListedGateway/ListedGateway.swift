@@ -39,6 +39,10 @@ extension ListedGateway {
     package func inspections(covering ranges: [DRECRange]) -> InspectionCoverage {
         InspectionCoverage()
     }
+    package func replacements(of producer: AccountID, from devices: DeviceRanges?) -> RecallScope {
+        RecallScope()
+    }
+
     package func scope(ofRecall entry: LogIndex) -> RecallScope? {
         entry == SampleMarket.recall.entry ? RecallScope() : nil
     }

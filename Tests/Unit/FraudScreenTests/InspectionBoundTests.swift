@@ -106,4 +106,46 @@ struct InspectionBoundTests {
         #expect(held * 100 >= rounds * 95)
         #expect(abs(meanEstimate / Double(truth) - 1) < 0.15)
     }
+
+    /// 100 devices of 60 MWh. With `isForBuyer`, the frame has only a twelfth of each.
+    private static func frame(isForBuyer: Bool) -> (InspectionFrame, ProtoInspectionPlan) {
+        var plan = ProtoInspectionPlan()
+        plan.end = 1
+        plan.draws = 59
+        var range = ProtoRange()
+        range.project = 1
+        range.vintage = 2026
+        range.first = 1
+        range.last = 500_000
+        if isForBuyer { plan.ranges = [range] }
+        var frame = InspectionFrame(plan, withdrawn: [])
+        for index in UInt64(0)..<1_200 {
+            frame.add(
+                InspectionFrame.Piece(
+                    series: SeriesID(project: PoolID(1), vintage: 2026),
+                    energy: index * 5_000_000..<(index + 1) * 5_000_000, device: index % 100,
+                    start: 0))
+        }
+        return (frame, plan)
+    }
+
+    /// In both cases 6 % of the frame is false. The inspector gives up after ten draws.
+    @Test(arguments: [true, false])
+    func `the bound holds for a cheated buyer, and against repeated draws`(isForBuyer: Bool) {
+        let (frame, plan) = Self.frame(isForBuyer: isForBuyer)
+        let findings = (UInt64(0)..<100).map {
+            Self.finding($0, $0 < 6 ? .smaller : .confirmed, supported: isForBuyer ? 55_000_000 : 0)
+        }
+        let rounds = TestTier.seeds(300, quick: 300, large: 10_000)
+        let tooLow = rounds.count { round in
+            (UInt64(0)..<(isForBuyer ? 1 : 10)).contains { earlier in
+                let sample = frame.sample(seed: Digest.sha256(Array("\(round) \(earlier)".utf8))) {
+                    _ in nil
+                }
+                return InspectionBound(sample, findings, of: plan, otherDraws: earlier).atMost
+                    < 60_000
+            }
+        }
+        #expect(tooLow * 20 <= rounds.count)
+    }
 }

@@ -102,7 +102,7 @@ struct RecallTests {
         #expect(try [ledger.owed(for: first), ledger.owed(for: second)] == [36, 24])
     }
 
-    @Test("A recall of one lot more than a transaction marks is confirmed twice")
+    @Test("A recall of one lot more than a transaction marks can be finished once it is final")
     mutating func manyLots() throws {
         try ledger.approve(3...3)
         try ledger.submit(march(1...9, of: 3, 250_000))
@@ -120,7 +120,10 @@ struct RecallTests {
         try ledger.perform(Sample.trade([range(1_025, 1_025)], to: 5), by: .developer)
         let recall = try ledger.recall([range(1, 1_025)])
         #expect(try ledger.owed(for: recall) == 512)
+        try ledger.advance(31 * secondsPerDay)
         try ledger.perform(Sample.recall(.confirm, recall), by: .auditor)
+        #expect(
+            try ledger.state.recall(LogIndex(recall))?.status(at: ledger.now.rawValue) == .final)
         #expect(try ledger.owed(for: recall) == 513)
         try ledger.expect(.alreadySo, Sample.recall(.confirm, recall), by: .metering)
     }

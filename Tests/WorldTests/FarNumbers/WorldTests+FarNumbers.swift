@@ -9,10 +9,10 @@ extension WorldTests {
         let exitCodes = try await InProcessDriver.drive { driver in
             let stage = Stage(driver)
             defer { withExtendedLifetime(stage) {} }
-            let folder = try stage.template(rules: 9)
+            let folder = try stage.template(rules: 10)
             return try driver.withNode(in: folder) { port in
                 var options = try FarOptions(
-                    World(driver: driver, folder: folder, port: port, seed: 0, rules: 9))
+                    World(driver: driver, folder: folder, port: port, seed: 0, rules: 10))
                 try options.run()
                 return options.exitCodes
             }

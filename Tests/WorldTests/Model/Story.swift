@@ -12,8 +12,8 @@ struct Story: Sendable {
     /// The number of actions before the recovery.
     var length = 40
     /// The rules with which the network is created.
-    var rules = 9
-    /// Whether the network changes to rules 9 midway.
+    var rules = 10
+    /// Whether the network changes to rules 10 midway.
     var switches = false
     /// Whether it takes place during the winter of its readings, and not in hindsight. Only then
     /// do vendors and loggers report the same days as files.

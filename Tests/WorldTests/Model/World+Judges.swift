@@ -172,8 +172,8 @@ extension World {
     /// Changes the network's rules from 6 to 9.
     func switchRules() throws -> Bool {
         guard rules < 7 else { return false }
-        return try run("parameters set --rules 9", as: Cast.initiative) {
-            rules = 9
+        return try run("parameters set --rules 10", as: Cast.initiative) {
+            rules = 10
             switchEntry = seen.logSize
             // Old rules did not record whose the frozen places were, so their readings may move.
             remembered.formIntersection(seen.places)

@@ -129,8 +129,12 @@ extension Standing.Note: Phrased {
         case .recallOpen:
             Phrase("{amount} kWh recalled, which is not final yet", ["amount": amount])
         case .recalled: Phrase("{amount} kWh recalled", ["amount": amount])
+        case .recallProposed:
+            Phrase("{amount} kWh named in a recall that is under way", ["amount": amount])
+        case .reviewerBanned:
+            Phrase("{amount} kWh approved by a banned reviewer", ["amount": amount])
         case .recallReplaced:
-            Phrase("{amount} kWh replaced by the producer", ["amount": amount])
+            Phrase("{amount} kWh replaced or settled by the producer", ["amount": amount])
         case .madeGood:
             Phrase(
                 "{amount} kWh whose share of false energy was recalled in other certificates",
@@ -154,7 +158,9 @@ extension Standing.Note: Phrased {
         case .producerSuspended: Phrase("from a suspended producer")
         case .recallOpen: Phrase("recalled, which is not final yet")
         case .recalled: Phrase("recalled")
-        case .recallReplaced: Phrase("replaced by the producer")
+        case .recallProposed: Phrase("named in a recall that is under way")
+        case .reviewerBanned: Phrase("approved by a banned reviewer")
+        case .recallReplaced: Phrase("replaced or settled by the producer")
         case .madeGood: Phrase("its share of false energy was recalled in other certificates")
         }
     }
@@ -163,6 +169,13 @@ extension Standing.Note: Phrased {
 extension Standing.Part {
     package var isFromSuspendedSource: Bool {
         notes.contains(.deviceSuspended) || notes.contains(.producerSuspended)
+    }
+
+    /// Whether only a node can know of its doubt, since proofs omit the cause.
+    package var hasUnprovenDoubt: Bool {
+        verdict == .doubted
+            && (isFromSuspendedSource || notes.contains(.reviewerBanned)
+                || notes.contains(.recallProposed))
     }
 
     package var isRecalled: Bool { notes.contains(.recalled) || notes.contains(.recallOpen) }
@@ -208,6 +221,16 @@ extension [Standing.Part] {
 
     /// The reason for a fault of these parts; nil for other verdicts.
     package func explanation(of verdict: Standing.Verdict) -> Phrase? {
+        let doubted: [Standing.Part] = filter { $0.verdict == .doubted }
+        if verdict == .doubted, !doubted.isEmpty {
+            if doubted.allSatisfy({ $0.notes.contains(.reviewerBanned) }) {
+                return Phrase(
+                    "A banned reviewer approved this energy. Another must approve it again.")
+            }
+            if doubted.allSatisfy({ $0.notes.contains(.recallProposed) }) {
+                return Phrase("A recall names this energy, so it must not be sold or redeemed.")
+            }
+        }
         guard verdict == .frozen, areRecalled else { return verdict.explanation }
         return Phrase(
             "Two reviewers found recalled energy to be false, so it cannot be sold or redeemed.")
@@ -251,6 +274,8 @@ extension [Standing.Part] {
 }
 
 extension [DRECRange] {
+    package var kilowattHours: UInt64 { reduce(0) { $0 &+ $1.count } }
+
     /// Ascending, with neighbours joined into one range.
     package var merged: [DRECRange] {
         var runs: [DRECRange] = []

@@ -247,11 +247,12 @@ extension RefusalCode {
         case .approvalMissing: Phrase("No approval covers the readings that wait.")
         case .inspectionInvalid: Phrase("This account cannot take this step of the inspection now.")
         case .recallInvalid: Phrase("This account cannot take this step of the recall now.")
-        case .replacementsOwed: Phrase("The producer must first replace recalled certificates.")
-        case .suspendedRecently: Phrase("Your last suspension of it ended less than 30 days ago.")
+        case .replacementsOwed: Phrase("A recall restricts this producer.")
+        case .suspendedRecently: Phrase("This account cannot act against the same party again yet.")
         case .quorumAtRisk:
             Phrase("One member could then decide alone, or the active members not at all.")
-        case .partyToDispute: Phrase("A party to the sale or the reservation cannot vote on it.")
+        case .partyToDispute:
+            Phrase("A party to the sale, reservation or recall cannot decide on it.")
         }
     }
 }

@@ -45,6 +45,7 @@ package enum InspectionActions {
         Field("device", "Device", .device) { $0.device }
         Field("draws", "Draws", .small) { $0.draws }
         Field("wattHours", "Energy", .wattHours, about: "All of it in the period.") { $0.wattHours }
+        Field("frameWattHours", "In the plan’s ranges", Kind.wattHours.later) { $0.frameWattHours }
     }
 
     static let changed: Event<ProtoInspectionChanged> = Event<ProtoInspectionChanged>(
@@ -53,6 +54,7 @@ package enum InspectionActions {
         Field("inspection", "Inspection", .entry) { $0.inspection }
         Field("step", "Step", .choice) { $0.step }
         Field("nextBlock", "Block after the draw", .hashOrNone) { $0.nextBlock }
+        Field("otherDraws", "Other draws", .laterNumber) { $0.otherDraws }
     }
 }
 

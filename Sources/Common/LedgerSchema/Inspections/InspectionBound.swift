@@ -20,28 +20,40 @@ package struct InspectionBound: Equatable, Sendable {
     }
 
     /// A device without a finding counts as wholly false, so that skipping a visit never helps.
-    package init(_ sample: ProtoInspectionSample, _ findings: [ProtoInspectionFinding]) {
+    ///
+    /// - Parameter otherDraws: the inspector's draws that share the risk with this one.
+    package init(
+        _ sample: ProtoInspectionSample, _ findings: [ProtoInspectionFinding],
+        of plan: ProtoInspectionPlan = .init(), otherDraws: UInt64 = 0
+    ) {
         let found: [UInt64: ProtoInspectionFinding] = Dictionary(
             findings.map { ($0.device, $0) }, uniquingKeysWith: { $1 })
         let draws: Double = sample.devices.reduce(0) { $0 + Double($1.draws) }
         let falseDraws: Double = sample.devices.reduce(0) { sum, device in
-            sum + Double(device.draws) * Self.falseShare(of: device, found[device.device])
+            sum + Double(device.draws) * Self.falseShare(of: device, found[device.device], plan)
         }
         let mean: Double = draws > 0 ? falseDraws / draws : 1
         estimate = UInt64((mean * Self.million).rounded())
-        atMost = UInt64((Self.upperBound(mean: mean, draws: draws) * Self.million).rounded(.up))
+        let bound: Double = Self.upperBound(
+            mean: mean, draws: draws, risk: Self.risk / (Double(otherDraws) + 1))
+        atMost = UInt64((bound * Self.million).rounded(.up))
     }
 
-    private static func falseShare(of device: ProtoSampledDevice, _ found: ProtoInspectionFinding?)
+    private static func falseShare(
+        of device: ProtoSampledDevice, _ found: ProtoInspectionFinding?, _ plan: ProtoInspectionPlan
+    )
         -> Double
     {
         guard let found, [.confirmed, .smaller].contains(found.outcome) else { return 1 }
         guard found.outcome == .smaller else { return 0 }
-        return max(0, 1 - Double(found.supportedWattHours) / Double(max(device.wattHours, 1)))
+        // All of the shortfall may lie in the frame. Under rules 9 the device's part is unknown.
+        let inFrame: UInt64 = plan.ranges.isEmpty ? device.wattHours : device.frameWattHours
+        let shortfall: UInt64 = device.wattHours - min(device.wattHours, found.supportedWattHours)
+        return min(1, Double(shortfall) / Double(max(inFrame, 1)))
     }
 
     /// Hoeffding's bound, which is proven for any shares between 0 and 1.
-    private static func upperBound(mean: Double, draws: Double) -> Double {
+    private static func upperBound(mean: Double, draws: Double, risk: Double) -> Double {
         guard mean < 1 else { return 1 }
         var low: Double = mean
         var high: Double = 1

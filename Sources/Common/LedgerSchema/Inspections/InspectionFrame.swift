@@ -72,6 +72,7 @@ package struct InspectionFrame {
             sampled.device = device
             sampled.draws = count
             sampled.wattHours = sums[device]?.inPeriod ?? 0
+            if !plan.ranges.isEmpty { sampled.frameWattHours = sums[device]?.inRanges ?? 0 }
             return sampled
         }
         return sample

@@ -9,6 +9,8 @@ package struct InspectionRecord: Sendable {
     package let entry: LogIndex
     package let value: ProtoInspectionValue
     package let status: ProtoInspectionStatus
+    /// Whether its inspector is banned or suspended, so that it does not count.
+    package private(set) var isVoid: Bool = false
 
     package init(entry: LogIndex, value: ProtoInspectionValue, at time: Timestamp) {
         self.entry = entry
@@ -19,7 +21,9 @@ package struct InspectionRecord: Sendable {
 
     /// Nil until it is published.
     package var bound: InspectionBound? {
-        status == .published ? InspectionBound(value.sample, value.findings) : nil
+        status == .published
+            ? InspectionBound(
+                value.sample, value.findings, of: value.plan, otherDraws: value.otherDraws) : nil
     }
 
     /// The number of draws by the outcome of their device's visit; unspecified without one.
@@ -51,6 +55,10 @@ extension InspectionRecord: NumberedItem {
         Field("atMostPpm", "At most, ppm", .optional(.number), about: "At 95 % confidence.") {
             $0.bound?.atMost
         }
+        Field("otherDraws", "Other draws", .laterNumber, about: "They share the 5 % of risk.") {
+            $0.value.otherDraws
+        }
+        Field("void", "Does not count", Kind.flag.later { !$0 }) { $0.isVoid }
     }
 
     /// What a list leaves out, since it may name a thousand devices.
@@ -78,17 +86,22 @@ extension InspectionRecord: NumberedItem {
     {
         let entry: LogIndex = LogIndex(number)
         return try records.message(ProtoInspectionValue.self, for: .inspection(entry)).map {
-            InspectionRecord(entry: entry, value: $0, at: records.time)
+            var record: InspectionRecord = .init(entry: entry, value: $0, at: records.time)
+            record.isVoid =
+                try records.state.standing(ofReviewer: AccountID($0.inspector)) != .active
+            return record
         }
     }
 }
 
-/// The latest published inspection for each part of some energy.
+/// Each inspector's latest published inspection for each part of some energy.
 package struct InspectionCoverage: Sendable {
-    /// The energy for which one inspection is the latest.
+    /// The energy for which one inspection is its inspector's latest.
     package struct Part: Sendable {
         package let inspection: InspectionRecord
         package var wattHours: UInt64 = 0
+        /// The part that a newer inspection, by another inspector, covers too.
+        package var sharedWattHours: UInt64 = 0
 
         package init(_ inspection: InspectionRecord) { self.inspection = inspection }
     }
@@ -108,6 +121,7 @@ package struct InspectionCoverage: Sendable {
     private static let part: Fields<Part> = Fields("InspectedEnergy") {
         Field("inspection", "Inspection", .record(InspectionRecord.fields)) { $0.inspection }
         Field("wattHours", "Energy", .wattHours) { $0.wattHours }
+        Field("sharedWattHours", "Also in a newer one", Kind.wattHours.later) { $0.sharedWattHours }
     }
 }
 

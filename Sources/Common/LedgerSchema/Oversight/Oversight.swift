@@ -11,12 +11,20 @@ package struct Oversight: Sendable {
     package var coverage: ProtoDeviceApproval?
     /// A device's energy that is recorded and waits to be issued.
     package var waitingWattHours: UInt64 = 0
+    /// The recall that keeps a device from issuing; 0 for none.
+    package var pausedBy: UInt64 = 0
+    /// The reviewer of a device's approval that has ended; 0 for none.
+    package var formerReviewer: UInt64 = 0
+    /// The capacity that a reviewer has approved in this UTC year.
+    package var approvedWatts: UInt64 = 0
 
     package init() {}
 
     static let deviceFields: Fields<Oversight> = Fields {
         Field("coverage", "Approval", .later(.record(terms))) { $0.coverage }
         Field("waitingWattHours", "Waiting", Kind.wattHours.later) { $0.waitingWattHours }
+        Field("pausedByRecall", "Paused by recall", Kind.entry.later) { $0.pausedBy }
+        Field("formerReviewer", "Former reviewer", Kind.account.later) { $0.formerReviewer }
     }
 
     private static let terms: Fields<ProtoDeviceApproval> = Fields {
@@ -28,6 +36,10 @@ package struct Oversight: Sendable {
     static let fields: Fields<Oversight> = Fields {
         Field("review", "Review of papers", .later(.record(approval))) { $0.review }
         Field("suspension", "Suspension", .later(.record(suspended))) { $0.suspension }
+    }
+
+    static let accountFields: Fields<Oversight> = Fields {
+        Field("approvedWatts", "Approved this year", Kind.watts.later) { $0.approvedWatts }
     }
 
     static let approval: Fields<ProtoReviewValue> = Fields("Approval") {

@@ -69,7 +69,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .confirmRecall: "As a second reviewer, confirm a recall, which freezes its D-RECs."
         case .appeal: "As the producer or a holder, appeal to the initiative against a recall."
         case .uphold: "As the initiative, make a recall final after an appeal."
-        case .dismiss: "As the initiative, end a recall; or withdraw your own unconfirmed one."
+        case .dismiss: "As the initiative, end a recall. As a reviewer, withdraw one or object."
         case .replace: "Replace recalled D-RECs as their producer, or take yours as a holder."
         case .drawSample: "As a reviewer, draw a secret random sample of devices to visit."
         case .recordVisit: "Record what the visit of a drawn device found."
@@ -118,7 +118,8 @@ package enum Procedure: String, CaseIterable, Sendable {
                 .minimumOrder, .price, .currency, .removePhotos, .consent,
             ]
         case .send: [.to, .subject, .note, .devices, .thread, .replaces, .ownAttributes]
-        case .approve: [.devices, .from, .meters, .declineOthers, .note, .commitment, .revoke]
+        case .approve:
+            [.devices, .from, .meters, .declineOthers, .note, .commitment, .revoke, .confirmed]
         case .reject: [.devices, .note]
         case .suspend: [.reason, .note]
         case .recover: [.owner, .takeoverKey, .allowRecovery, .name]
@@ -129,7 +130,8 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .recordVisit: [.device, .outcome, .supported, .note]
         case .publishInspection: [.confirmed]
         case .appeal, .uphold, .dismiss: [.note]
-        case .paid, .withdraw, .reinstate, .replace: []
+        case .replace: [.devices, .settled]
+        case .paid, .withdraw, .reinstate: []
         }
     }
 
@@ -140,6 +142,9 @@ package enum Procedure: String, CaseIterable, Sendable {
         case (.openRecall, .from): "The first day of the false readings; by default all are false."
         case (.openRecall, .until): "The day before which they end; by default they do not."
         case (.openRecall, .to): "A second reviewer, who can then read the case."
+        case (.replace, .devices): "As the producer: give only D-RECs of these devices."
+        case (.replace, .settled): "As a holder: waive a final debt, for instance after a refund."
+        case (.approve, .confirmed): "Revised papers need this, or their commitment."
         case (.drawSample, .from): "The first day of the energy to inspect."
         case (.drawSample, .until): "The day before which it ends."
         case (.recordVisit, .note): "What you saw. The owner and the initiative read it."

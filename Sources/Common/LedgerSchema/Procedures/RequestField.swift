@@ -16,7 +16,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case removePhotos, consent, files
     case to, subject, thread, replaces, commitment, revoke, from, meters
     case device, reason, owner, takeoverKey, allowRecovery
-    case recall, confirmed, ownAttributes, declineOthers
+    case recall, confirmed, ownAttributes, declineOthers, settled
     case inspection, draws, producer, buyer, deadline, outcome, supported
 
     /// The field for one of ``OriginFilter/names``.
@@ -35,7 +35,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .billing, .note, .address, .bank, .story: .paragraphs
         case .firstDay, .lastDay, .day, .from, .until, .deadline: .day
         case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters,
-            .confirmed, .ownAttributes, .declineOthers:
+            .confirmed, .ownAttributes, .declineOthers, .settled:
             .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         case .minGrade: .choice(ProtoGrade.choices)
@@ -111,6 +111,7 @@ package enum RequestField: String, CaseIterable, Sendable {
                 Phrase("No lease, power contract or other registry gives them to anybody else.")
             )
         case .declineOthers: (Phrase("Decline the devices that I do not approve"), nil)
+        case .settled: (Phrase("The debt is settled, and I waive the replacements"), nil)
         default: inspectionTexts
         }
     }

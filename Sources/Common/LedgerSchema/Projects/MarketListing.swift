@@ -87,6 +87,11 @@ package struct MarketListing: Sendable {
         (self.number, self.seller, self.page, self.devices) = (number, seller, page, devices)
     }
 
+    /// The latest recall of its devices that is in force, or else open.
+    package var recall: RecallRecord?
+    /// Whether a recall keeps its seller from selling.
+    package var isRestricted: Bool = false
+
     package var kilowattHours: UInt64 { available.kilowattHours }
 
     /// The grades of the energy for sale, ascending. Future energy counts as its devices are now.
@@ -97,7 +102,7 @@ package struct MarketListing: Sendable {
 
     package var sellsForward: Bool {
         offer == nil && page?.presentation.sellsForward == true && devices.yearlyWattHours > 0
-            && seller.value.status == .active
+            && seller.value.status == .active && !isRestricted
     }
 
     /// The price of a MWh; nil if it is on request.
@@ -159,5 +164,6 @@ extension MarketListing: Described {
         {
             $0.price.map { UInt64(clamping: $0.minor) }
         }
+        Field("recall", "Recall", .later(.entry)) { $0.recall?.entry.rawValue }
     }
 }

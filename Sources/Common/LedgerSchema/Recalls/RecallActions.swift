@@ -45,7 +45,9 @@ extension ProtoRecallStep: Labelled {
         case .uphold: Phrase("Recall upheld")
         case .dismiss: Phrase("Recall dismissed")
         case .replace: Phrase("Recalled certificates replaced")
-        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
+        // A sale in escrow was marked as paid, or cancelled.
+        case .unspecified: Phrase("Debt counted again")
+        case .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }

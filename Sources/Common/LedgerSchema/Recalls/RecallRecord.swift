@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 import Localization
 package import Primitives
 package import Wire
@@ -8,6 +8,10 @@ package struct RecallRecord: Sendable {
     package let entry: LogIndex
     package let value: ProtoRecallValue
     package let status: ProtoRecallStatus
+    /// The end of the restrictions that its opening causes; nil if they have ended.
+    package private(set) var restrictsUntil: Timestamp?
+    /// Whether it is open or in force, although one of its reviewers is banned.
+    package private(set) var hasBannedReviewer: Bool = false
 
     package init(entry: LogIndex, value: ProtoRecallValue, at time: Timestamp) {
         self.entry = entry
@@ -16,6 +20,8 @@ package struct RecallRecord: Sendable {
     }
 
     package var owed: UInt64 { status.isInForce ? value.owed : 0 }
+    package var devices: DeviceRanges { DeviceRanges(kept: value.terms.devices) }
+    package var isLive: Bool { status == .open || status.isInForce }
     package var ranges: [DRECRange] { value.terms.ranges.compactMap { DRECRange($0) } }
 
     /// The last second for its next step; nil once it has ended.
@@ -45,6 +51,12 @@ extension RecallRecord: NumberedItem {
         }
         Field("owedKilowattHours", "Owed", .kilowattHours) { $0.owed }
         Field("replacedKilowattHours", "Replaced", .kilowattHours) { $0.value.replaced }
+        Field("restrictsUntil", "Producer restricted until", .later(.time)) {
+            $0.restrictsUntil?.rawValue
+        }
+        Field("reviewerBanned", "A reviewer is banned", Kind.flag.later { !$0 }) {
+            $0.hasBannedReviewer
+        }
     }
 
     package static let list: ListDescription<RecallRecord> = ListDescription(
@@ -63,8 +75,22 @@ extension RecallRecord: NumberedItem {
         -> RecallRecord?
     {
         let entry: LogIndex = LogIndex(number)
-        return try records.message(ProtoRecallValue.self, for: .recall(entry)).map {
-            RecallRecord(entry: entry, value: $0, at: records.time)
+        guard let value = try records.message(ProtoRecallValue.self, for: .recall(entry)) else {
+            return nil
         }
+        var record: RecallRecord = .init(entry: entry, value: value, at: records.time)
+        let key: StateKey = .restriction(of: AccountID(value.terms.producer), recall: number)
+        if record.status == .open,
+            let end = try records.message(ProtoRestrictionValue.self, for: key)?.until,
+            end > records.time.rawValue
+        {
+            record.restrictsUntil = Timestamp(end)
+        }
+        record.hasBannedReviewer =
+            try record.isLive
+            && [value.opener, value.confirmer].contains {
+                try records.state.standing(ofReviewer: AccountID($0)) == .banned
+            }
+        return record
     }
 }

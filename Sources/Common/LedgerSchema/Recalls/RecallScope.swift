@@ -29,6 +29,7 @@ package struct RecallScope: Sendable {
         package var kilowattHours: UInt64 = 0
         package var redeemed: UInt64 = 0
         package var replaced: UInt64 = 0
+        package var waived: UInt64 = 0
 
         package init(_ account: AccountID) { self.account = account }
     }
@@ -50,6 +51,7 @@ package struct RecallScope: Sendable {
         Field("kilowattHours", "kWh", .kilowattHours) { $0.kilowattHours }
         Field("redeemedKilowattHours", "Redeemed", .kilowattHours) { $0.redeemed }
         Field("replacedKilowattHours", "Replaced", .kilowattHours) { $0.replaced }
+        Field("waivedKilowattHours", "Settled otherwise", Kind.kilowattHours.later) { $0.waived }
         Field("ranges", "D-RECs", .list(.drecs), about: "Those that are not replaced.") {
             $0.ranges.map { ProtoRange($0) }
         }

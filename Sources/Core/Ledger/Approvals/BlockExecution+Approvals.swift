@@ -46,10 +46,13 @@ extension BlockExecution {
         else { throw Refusal(.effectiveDateInvalid, "first_day", "It must be a midnight in UTC.") }
     }
 
-    mutating func approve(_ devices: [DeviceID], on terms: ProtoReviewDocument, by id: AccountID)
+    mutating func approve(
+        _ devices: [DeviceID], of owner: AccountID, on terms: ProtoReviewDocument, by id: AccountID
+    )
         throws
     {
         var added: UInt64 = 0
+        let restrictions: Restrictions? = try restrictions(of: owner)
         for device in devices {
             guard let (effective, value) = try state.lastRevision(of: device) else { continue }
             var baseline: ProtoBaselineValue = try state.baseline(of: device)
@@ -57,6 +60,10 @@ extension BlockExecution {
             var approval: ProtoDeviceApproval = ProtoDeviceApproval()
             approval.reviewer = id.rawValue
             approval.watts = value.details.capacityWatts
+            if hasRules10 {
+                approval.panelWatts = value.details.panelWatts
+                try resume(device, &baseline, under: restrictions, by: id)
+            }
             approval.firstDay =
                 terms.firstDay > 0
                 ? terms.firstDay : value.registered - value.registered % Timestamp.secondsPerDay
@@ -101,6 +108,9 @@ extension BlockExecution {
     mutating func endApproval(of device: DeviceID) throws {
         var baseline: ProtoBaselineValue = try state.baseline(of: device)
         guard baseline.hasApproval else { return }
+        if hasRules10, baseline.formerReviewer == 0 {
+            baseline.formerReviewer = baseline.approval.reviewer
+        }
         baseline.clearApproval()
         setUnlessEmpty(baseline, for: .baseline(device))
     }
@@ -110,12 +120,11 @@ extension BlockExecution {
         of device: DeviceID, from old: ProtoDeviceDetails, to new: ProtoDeviceDetails
     ) throws {
         guard hasRules9 else { return }
-        guard old.latitudeE2 == new.latitudeE2, old.longitudeE2 == new.longitudeE2,
-            old.kind == new.kind, old.source == new.source, old.commissioned == new.commissioned
-        else { return try endApproval(of: device) }
+        if new.endsApproval(of: old, hasRules10: hasRules10) { return try endApproval(of: device) }
         guard old.meterHash != new.meterHash || old.meterKey != new.meterKey else { return }
         var baseline: ProtoBaselineValue = try state.baseline(of: device)
         guard baseline.approval.meterChecked > 0 else { return }
+        if hasRules10 { return try endApproval(of: device) }
         baseline.approval.meterChecked = 0
         set(baseline, for: .baseline(device))
     }

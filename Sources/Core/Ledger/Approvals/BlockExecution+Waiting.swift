@@ -13,7 +13,7 @@ struct RowGrades {
     fileprivate(set) var placed: RowMarks = RowMarks()
     /// The waiting rows, and those that an earlier entry has placed or withdrawn.
     fileprivate(set) var unplaced: RowMarks = RowMarks()
-    /// The reason why a row of a suspended device waits.
+    /// The reason why a row of a suspended or paused device waits.
     fileprivate(set) var suspension: Refusal?
 
     subscript(row: Int) -> ProtoGrade { grades.isEmpty ? .declared : grades[row] }
@@ -49,6 +49,7 @@ extension BlockExecution {
         guard hasRules9 else { return result }
         result.grades = Array(repeating: .declared, count: windows.count)
         var allowance: Allowance? = try allowance(of: intake.owner, issuance)
+        let restrictions: Restrictions? = try restrictions(of: intake.owner)
         for (row, window) in windows.enumerated() {
             guard waited?.contains(row) ?? true else {
                 result.unplaced.insert(row)
@@ -59,6 +60,10 @@ extension BlockExecution {
             var grade: ProtoGrade?
             if issuance != .onArrival, let refusal = try suspension(of: device.id, "reads") {
                 result.suspension = refusal
+            } else if let recall = restrictions?.pause(of: device.id, device.baseline) {
+                result.suspension = Refusal(
+                    .approvalMissing, "reads",
+                    "Recall \(recall.entry.rawValue) pauses \(device.id).")
             } else if try covers(window, of: device, &intake) {
                 let checked: UInt64 = device.baseline.approval.meterChecked
                 let isSigned: Bool =
@@ -101,7 +106,7 @@ extension BlockExecution {
         _ window: ReadWindow, of device: ReadIntake.Device, _ intake: inout ReadIntake
     ) throws -> Bool {
         guard device.baseline.hasApproval,
-            window.start.rawValue >= device.baseline.approval.firstDay,
+            try isFromFirstDay(window, device.baseline.approval.firstDay),
             try standing(ofReviewerOf: device, &intake) == .active
         else { return false }
         let watts: UInt64? =
@@ -109,6 +114,15 @@ extension BlockExecution {
             ? device.first.details.capacityWatts
             : try state.device(device.id, at: window.start)?.value.details.capacityWatts
         return watts ?? .max <= device.baseline.approval.watts
+    }
+
+    private func isFromFirstDay(_ window: ReadWindow, _ day: UInt64) throws -> Bool {
+        let start: UInt64 = window.start.rawValue
+        guard hasRules10, start < day + Timestamp.secondsPerDay,
+            let device = try state.device(window.device, at: window.start)?.value
+        else { return start >= day }
+        return device.details.isOnOrAfter(
+            Timestamp(day), window.start..<window.end, registered: Timestamp(device.registered))
     }
 
     /// Nil if declared energy has no limit.

@@ -116,6 +116,7 @@ extension BlockExecution {
     /// Whoever judges has nothing to do with whose readings they are.
     func isIndependent(_ id: AccountID, of owner: AccountID) throws -> Bool {
         let (own, other) = (try requireAccount(id, "account"), try requireAccount(owner, "account"))
+        if hasRules10 { return try state.mayVouch(id, for: owner) }
         return id != owner && !own.isTied(to: owner) && !other.isTied(to: id)
     }
 

@@ -61,6 +61,7 @@ extension BlockExecution {
         let rows = try rows(action.rows, among: inForce)
         let taken = rows.map { (row: $0, window: ReadWindow(recorded[$0])) }
         let windows = taken.map(\.window)
+        try requireWithdrawable(windows, of: id)
         try free(windows, owner: id, areReplaced: hasRules7)
         try correct(action.counters, of: windows)
         var inherited: [ProtoAxisInterval] = []

@@ -27,6 +27,10 @@ extension BlockExecution {
         if hasRules7 { _ = try requireActiveAccount(owner, "verification") }
         let skipped = RowMarks(value.correctedRows)
         try requireNoneSuspended(transaction.reads, skipping: skipped)
+        let rows: [Int] = transaction.reads.indices.filter {
+            !skipped.contains($0) && transaction.reads[$0].energy > .zero
+        }
+        try requireNotPaused(rows.map { transaction.reads[$0].device }, of: owner, "reads")
         if value.issuedAt == 0 {
             let windows = transaction.reads.map { ReadWindow($0) }
             value.vintages = try vintages(of: windows, skipping: skipped).runs

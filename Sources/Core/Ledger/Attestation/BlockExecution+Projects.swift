@@ -68,6 +68,7 @@ extension BlockExecution {
             throw Refusal(
                 .countInvalid, "devices", limit: UInt64(LedgerLimits.devicesPerTransaction))
         }
+        try requireNotPaused(action.devices.map { DeviceID($0) }, of: id, "devices")
         var target: (project: ProtoProjectValue, programme: ProtoProgramme)?
         if action.project > 0 {
             let key = StateKey.project(PoolID(action.project))

@@ -8,6 +8,12 @@ extension BlockExecution {
         try state.account(id)?.status == .active && !isBanned(id) && isIndependent(id, of: owner)
     }
 
+    /// The same for recalls and adverse findings, which a producer must not be able to prevent.
+    func mayAccuse(_ id: AccountID, _ owner: AccountID) throws -> Bool {
+        guard hasRules10 else { return try mayJudge(id, readingsOf: owner) }
+        return try state.standing(ofReviewer: id) == .active && state.mayAccuse(id, owner)
+    }
+
     /// Attested projects take no estimates from payments.
     func requireMeasured(_ details: ProtoDeviceDetails, _ field: String) throws {
         guard hasRules7, details.source == .paymentEvent else { return }

@@ -32,6 +32,8 @@ package struct BlockExecution {
     var hasSuspendedDevices: Bool?
     /// Whether any producer may owe replacements; nil until it is looked up.
     var hasDebts: Bool?
+    /// Whether any recall was opened under rules 10; nil until it is looked up.
+    var hasRestrictions: Bool?
     /// Ceilings that were computed in this block.
     var ceilings = CeilingCache()
 
@@ -113,6 +115,7 @@ package struct BlockExecution {
         let mark: Int = state.mark
         do {
             try perform(action, by: account)
+            try noteReviewers(signing: transaction)
         } catch is QuorumRequired {
             state.rollBack(to: mark)
             events.removeAll()

@@ -5,7 +5,7 @@ package import Wire
 extension BlockExecution {
     mutating func trade(_ action: ProtoTrade, of id: AccountID) throws {
         try authorise(.trading, for: id)
-        try requireNoDebt(of: id, "account")
+        try requireUnrestricted(id, "account")
         let recipient = AccountID(action.to)
         guard try state.account(recipient)?.status == .active else {
             throw Refusal(.recipientInvalid, "to", "\(recipient)")
@@ -16,7 +16,7 @@ extension BlockExecution {
 
     mutating func redeem(_ action: ProtoRedeem, of id: AccountID) throws {
         try authorise(.trading, for: id)
-        try requireNoDebt(of: id, "account")
+        try requireUnrestricted(id, "account")
         try checkText(action.beneficiary, limit: LedgerLimits.nameBytes, "beneficiary")
         try checkText(action.purpose, limit: LedgerLimits.purposeBytes, "purpose")
         _ = try country(action.location, "location")
@@ -41,7 +41,7 @@ extension BlockExecution {
 
     mutating func retire(_ action: ProtoRetire, of id: AccountID) throws {
         try authorise(.trading, for: id)
-        try requireNoDebt(of: id, "account")
+        try requireUnrestricted(id, "account")
         switch action.reason {
         case .unspecified, .UNRECOGNIZED: throw Refusal(.reasonInvalid, "reason")
         default: break

@@ -12,9 +12,11 @@ struct LotMovement {
     let takesFrozen: Bool
     /// Whether certificates that a registry issued move like D-RECs, if whole (L27).
     let takesIssued: Bool
+    /// Whether it delivers a paid sale, whose recalled D-RECs the seller owes (L70).
+    var deliversDebt: Bool = false
     /// Whether recalled D-RECs may move, which is only to end an offer, an escrow or a request.
     var takesRecalled: Bool {
-        [.withdrawOffer, .cancelSale, .release].contains(action)
+        deliversDebt || [.withdrawOffer, .cancelSale, .release].contains(action)
             || action == .retire && before == .registryLocked
     }
 

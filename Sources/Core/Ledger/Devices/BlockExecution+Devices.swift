@@ -90,6 +90,7 @@ extension BlockExecution {
         let device = DeviceID(action.device)
         var (_, value) = try requireDevice(device, of: id, "device")
         let effective = action.effective == 0 ? context.time.rawValue : action.effective
+        if hasRules10 { try requireUnrestricted(id, "account") }
         // A device that closes later would keep its meter until then, and nothing would free it.
         guard effective <= context.time.rawValue else {
             throw Refusal(

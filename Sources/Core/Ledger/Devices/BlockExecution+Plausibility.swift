@@ -23,7 +23,8 @@ extension BlockExecution {
         try checkDerived(window, revision, intake: &intake)
         let parts = try parts(of: window, device: device)
         for part in parts {
-            let added = try check(part, of: window, revision: revision, intake: &intake)
+            let added = try check(
+                part, of: window, device.baseline.approval, revision: revision, intake: &intake)
             try judge(part, adding: added, of: device, revision, intake: &intake)
         }
         try checkYears(parts, of: device, revision, intake: &intake)
@@ -87,7 +88,8 @@ extension BlockExecution {
     ///
     /// - Returns: the part's energy.
     private mutating func check(
-        _ part: ReadIntake.MonthPart, of window: ReadWindow, revision: ReadIntake.Revision,
+        _ part: ReadIntake.MonthPart, of window: ReadWindow, _ approval: ProtoDeviceApproval,
+        revision: ReadIntake.Revision,
         intake: inout ReadIntake
     ) throws -> UInt64 {
         let month = part.month
@@ -99,7 +101,7 @@ extension BlockExecution {
         guard month.covered.hasRoom(for: part.window, limit: most) else {
             throw Refusal(.tooManyIntervals, "start", "At most \(most).", limit: UInt64(most))
         }
-        try prepareLimits(of: month, for: window, revision: revision, intake: &intake)
+        try prepareLimits(of: month, for: window, approval, revision: revision, intake: &intake)
         var added: UInt64 = 0
         for (offset, share) in part.shares.enumerated() {
             let day = part.firstDay + offset
@@ -129,11 +131,12 @@ extension BlockExecution {
 
     /// Computes the month's limits unless they are known for this capacity and commissioning.
     private mutating func prepareLimits(
-        of month: ReadIntake.Month, for window: ReadWindow, revision: ReadIntake.Revision,
+        of month: ReadIntake.Month, for window: ReadWindow, _ approval: ProtoDeviceApproval,
+        revision: ReadIntake.Revision,
         intake: inout ReadIntake
     ) throws {
         let isSpread = window.end.rawValue - window.start.rawValue > 32 * Timestamp.secondsPerDay
-        let capacity = revision.details.capacityWatts
+        let capacity = approval.ceilingWatts(for: revision.details.capacityWatts)
         let commissioned = revision.details.commissioned
         if let known = month.limits, known.capacity == capacity,
             known.commissioned == commissioned, known.isSpread == isSpread

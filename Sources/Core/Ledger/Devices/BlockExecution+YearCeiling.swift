@@ -35,11 +35,24 @@ extension BlockExecution {
                 totals[month.month.month - 1] = month.total
             }
             for index in totals.indices { total += totals[index] }
-            guard total <= year.limit else {
+            var limit: UInt64 = year.limit
+            if hasRules10, device.first !== device.last,
+                context.parameters.requiresApprovals(at: context.time)
+            {
+                let watts: UInt64 = max(
+                    revision.details.capacityWatts, device.baseline.approval.watts)
+                limit = min(limit, ceiling(of: device, watts: watts, in: number, yield))
+                // A device that has shrunk must still have room for what it generated before.
+                if total > limit {
+                    limit = try min(
+                        year.limit, limit + energy(of: device, above: watts, in: number))
+                }
+            }
+            guard total <= limit else {
                 throw Refusal(
                     .aboveYearLimit, "watt_hours",
-                    "\(total.thousandth) kWh in \(number), at most \(year.limit.thousandth) kWh.",
-                    limit: year.limit, excess: total - year.limit)
+                    "\(total.thousandth) kWh in \(number), at most \(limit.thousandth) kWh.",
+                    limit: limit, excess: total - limit)
             }
         }
     }
@@ -48,36 +61,68 @@ extension BlockExecution {
         throws -> ReadIntake.Year
     {
         if let known = device.years.first(where: { $0.number == number }) { return known }
-        let january: UInt32 = UInt32(12 * number)
         let totals: MonthTotals = try state.monthTotals(of: device.id, in: number)
-        let start: Timestamp = CivilMonth(ordinal: january).start
-        let end: Timestamp = CivilMonth(ordinal: january + 11).end
-        let commissioned = Timestamp(device.first.details.commissioned)
-        let capacity: Watts = try largestCapacity(of: device, from: start, to: end)
-        let limit = ceilings.period(
-            capacity: capacity,
-            seconds: end.rawValue - start.rawValue,
-            years: Ceiling.completedYears(from: commissioned, to: end),
-            yieldMilli: yield.kwhPerKwp * 1_000, factorPpm: context.parameters.monthFactorPpm,
-            parameters: context.parameters)
+        let largest: UInt64 =
+            try device.first === device.last
+            ? device.first.details.capacityWatts
+            : capacities(of: device.id, in: number).map(\.watts).reduce(0, max)
+        let limit: UInt64 = ceiling(of: device, watts: largest, in: number, yield)
         let year: ReadIntake.Year = ReadIntake.Year(number: number, totals: totals, limit: limit)
         device.years.append(year)
         return year
     }
 
-    /// A device that shrinks must still have room for what it generated before.
-    private func largestCapacity(
-        of device: ReadIntake.Device, from start: Timestamp, to end: Timestamp
-    ) throws -> Watts {
-        guard device.first !== device.last else { return Watts(device.first.details.capacityWatts) }
-        var largest: UInt64 = 0
-        var before = end.rawValue
-        while before > start.rawValue,
-            let revision = try state.device(device.id, at: Timestamp(before - 1))
-        {
-            largest = max(largest, revision.value.details.capacityWatts)
-            before = revision.effective
+    private static func seconds(ofYear number: Int) -> Range<UInt64> {
+        let january: UInt32 = .init(12 * number)
+        return CivilMonth(ordinal: january).start
+            .rawValue..<CivilMonth(ordinal: january + 11).end.rawValue
+    }
+
+    private mutating func ceiling(
+        of device: ReadIntake.Device, watts: UInt64, in number: Int, _ yield: ProtoYield
+    ) -> UInt64 {
+        let year: Range<UInt64> = Self.seconds(ofYear: number)
+        return ceilings.period(
+            capacity: Watts(device.baseline.approval.ceilingWatts(for: watts)),
+            seconds: UInt64(year.count),
+            years: Ceiling.completedYears(
+                from: Timestamp(device.first.details.commissioned), to: Timestamp(year.upperBound)),
+            yieldMilli: yield.kwhPerKwp * 1_000, factorPpm: context.parameters.monthFactorPpm,
+            parameters: context.parameters)
+    }
+
+    /// The stated capacities of a year, each with its seconds.
+    private func capacities(of device: DeviceID, in number: Int) throws -> [(
+        watts: UInt64, seconds: Range<UInt64>
+    )] {
+        var rest: Range<UInt64> = Self.seconds(ofYear: number)
+        var found: [(watts: UInt64, seconds: Range<UInt64>)] = []
+        while let last = rest.last, let revision = try state.device(device, at: Timestamp(last)) {
+            let start: UInt64 = max(revision.effective, rest.lowerBound)
+            found.append((revision.value.details.capacityWatts, start..<rest.upperBound))
+            rest = rest.lowerBound..<start
         }
-        return Watts(largest)
+        return found
+    }
+
+    /// The Wh of the whole days with a larger capacity. Only a larger approval can have issued them.
+    private func energy(of device: ReadIntake.Device, above watts: UInt64, in number: Int) throws
+        -> UInt64
+    {
+        let length: UInt64 = Timestamp.secondsPerDay
+        let larger: RangeSet<UInt64> = try .init(
+            capacities(of: device.id, in: number).filter { $0.watts > watts }.map(\.seconds))
+        var total: UInt64 = 0
+        for ordinal in 12 * number..<12 * number + 12 {
+            let month: CivilMonth = .init(ordinal: UInt32(ordinal))
+            let stored: ProtoDeviceMonthValue? =
+                try device.month(month)?.value
+                ?? state.message(ProtoDeviceMonthValue.self, for: .deviceMonth(device.id, month))
+            for (day, energy) in (stored?.dayWattHours ?? []).enumerated() {
+                let start: UInt64 = month.start.rawValue + UInt64(day) * length
+                if RangeSet(start..<start + length).isSubset(of: larger) { total += energy }
+            }
+        }
+        return total
     }
 }

@@ -141,6 +141,7 @@ extension BlockExecution {
             // These may describe a state that is undone.
             hasSuspendedDevices = nil
             hasDebts = nil
+            hasRestrictions = nil
         }
         try perform(proposal.body.action, by: Decision.actor)
     }
@@ -191,6 +192,8 @@ extension BlockExecution {
     private func parties(to action: Action?) throws -> [UInt64] {
         switch action {
         case .settleSale(let action): try parties(toSale: LogIndex(action.sale))
+        case .recall(let action) where action.step == .dismiss:
+            try parties(toDismissalOf: LogIndex(action.recall))
         case .changeReservation(let action):
             try reservation(LogIndex(action.reservation)).map { [$0.buyer] } ?? []
         default: []

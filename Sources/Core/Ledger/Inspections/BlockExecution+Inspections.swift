@@ -21,7 +21,10 @@ extension BlockExecution {
         switch action.step {
         case .draw: break
         case .findings: try add(action.findings, to: &value, by: id)
-        case .reveal: event.nextBlock = try reveal(action, &value)
+        case .reveal:
+            event.nextBlock = try reveal(action, &value)
+            value.otherDraws = try state.otherDraws(than: value, at: LogIndex(event.inspection))
+            event.otherDraws = value.otherDraws
         case .unspecified, .UNRECOGNIZED:
             throw Refusal(.inspectionInvalid, "step", "It is unknown.")
         }
@@ -127,7 +130,8 @@ extension BlockExecution {
             throw Refusal(.deviceUnknown, field)
         }
         let owner: AccountID = AccountID(device.owner)
-        guard try mayJudge(id, readingsOf: owner) else {
+        let isAdverse: Bool = finding.outcome != .confirmed
+        guard try isAdverse ? mayAccuse(id, owner) : mayJudge(id, readingsOf: owner) else {
             throw Refusal(.reviewerNotIndependent, field, "\(id) is not independent of \(owner).")
         }
         if finding.document > 0 { try requireCase(finding.document - 1, of: id, field) }
@@ -158,6 +162,7 @@ extension BlockExecution {
     /// The state has no readings, so only verifiers can tell whether the seed draws this sample.
     private func check(_ sample: ProtoInspectionSample, of plan: ProtoInspectionPlan) throws {
         let devices: [ProtoSampledDevice] = sample.devices
+        if sample != sample.forOlderRules { try requireRules(10, "sample") }
         guard sample.frameWattHours > 0,
             devices.allSatisfy({ $0.draws > 0 && $0.wattHours > 0 }),
             devices.reduce(0, { $0 + UInt64($1.draws) }) == UInt64(plan.draws),

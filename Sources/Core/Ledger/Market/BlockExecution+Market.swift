@@ -5,7 +5,7 @@ import Wire
 extension BlockExecution {
     mutating func offer(_ action: ProtoOffer, of id: AccountID) throws {
         try authorise(.trading, for: id)
-        try requireNoDebt(of: id, "account")
+        try requireUnrestricted(id, "account")
         guard let range = DRECRange(action.range) else { throw Refusal(.rangeInvalid, "range") }
         let project = try state.message(
             ProtoProjectValue.self, for: .project(range.series.project))
@@ -125,7 +125,7 @@ extension BlockExecution {
         guard value.terms.until >= context.time.rawValue else { throw Refusal(.offerOver, "offer") }
         guard value.seller != id.rawValue else { throw Refusal(.ownOffer, "offer") }
         if hasRules7 { _ = try requireActiveAccount(AccountID(value.seller), "offer") }
-        try requireNoDebt(of: AccountID(value.seller), "offer")
+        try requireUnrestricted(AccountID(value.seller), "offer")
         let units = value.units
         guard (1...units).contains(action.units),
             action.units >= value.terms.least || action.units == units

@@ -21,7 +21,7 @@ extension ProtoSaleValue {
 extension BlockExecution {
     mutating func openSale(_ action: ProtoOpenSale, by id: AccountID) throws {
         try authorise(.trading, for: id)
-        try requireNoDebt(of: id, "account")
+        try requireUnrestricted(id, "account")
         try useRequest(of: action, seller: id)
         try requireActiveBuyer(AccountID(action.buyer))
         let now: UInt64 = context.time.rawValue
@@ -85,7 +85,13 @@ extension BlockExecution {
         guard var sale = try state.message(ProtoSaleValue.self, for: .sale(entry)),
             sale.status.isOpen
         else { throw Refusal(.saleClosed, "sale") }
+        let owed: [UInt64: UInt64] = try ownRecalls(in: sale)
+        if action.step == .cancel, sale.status == .paid, sale.seller == id.rawValue, !owed.isEmpty {
+            throw Refusal(
+                .stepNotAllowed, "step", "It is paid and recalled: deliver and replace it.")
+        }
         try check(action.step, of: sale, by: id)
+        try recountDebts(owed, of: sale, for: action.step)
         if action.step == .paid {
             sale.status = .paid
             sale.paid = context.time.rawValue
@@ -93,11 +99,12 @@ extension BlockExecution {
         }
         let delivers: Bool = action.step == .deliver
         if delivers { try requireActiveBuyer(AccountID(sale.buyer)) }
-        try move(
-            try checkRanges(sale.ranges),
-            LotMovement(
-                delivers ? .deliver : .cancelSale, from: AccountID(sale.seller),
-                to: delivers ? AccountID(sale.buyer) : nil, outOf: .listed))
+        var movement: LotMovement = .init(
+            delivers ? .deliver : .cancelSale, from: AccountID(sale.seller),
+            to: delivers ? AccountID(sale.buyer) : nil, outOf: .listed)
+        movement.deliversDebt =
+            try sale.status == .paid && !owed.isEmpty && owed == marked(in: sale.ranges)
+        try move(try checkRanges(sale.ranges), movement)
         sale.status = delivers ? .delivered : .cancelled
         sale.ranges = []
         sale.closed = context.time.rawValue
@@ -128,7 +135,7 @@ extension BlockExecution {
         case .cancel:
             let bound: UInt64 = sale.sellerBoundUntil
             try require(
-                !isSeller || bound < context.time.rawValue || hasRecalled(sale.ranges),
+                !isSeller || bound < context.time.rawValue || !marked(in: sale.ranges).isEmpty,
                 "The seller can cancel after \(Timestamp(bound)).", limit: bound)
         case .unspecified, .UNRECOGNIZED: try require(false, "The step is unknown.")
         }

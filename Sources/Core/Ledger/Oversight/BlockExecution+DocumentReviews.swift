@@ -38,7 +38,7 @@ extension BlockExecution {
             review.entry = nextIndex.rawValue
             review.time = context.time.rawValue
             for subject in subjects { set(review, for: .review(subject)) }
-            if hasRules9, !devices.isEmpty { try approve(devices, on: action, by: id) }
+            if hasRules9, !devices.isEmpty { try approve(devices, of: owner, on: action, by: id) }
         }
         var event: ProtoDocumentReviewed = ProtoDocumentReviewed()
         event.document = action.document

@@ -128,6 +128,7 @@ extension BlockExecution {
         set(intake, for: .intake(entry))
         let all = recorded.map { ReadWindow($0) }
         let taken = rows.map { (row: $0, window: all[$0]) }
+        try requireWithdrawable(taken.map(\.window), of: owner)
         let unplaced = RowMarks(intake.unplaced)
         let waiting = taken.filter { unplaced.contains($0.row) }
         if !waiting.isEmpty { try stopWaiting(waiting, of: LogIndex(intake.evidence - 1)) }

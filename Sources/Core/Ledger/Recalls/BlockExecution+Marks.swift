@@ -17,18 +17,29 @@ extension BlockExecution {
         return RecallMark(recall: lot.recall, replacedBy: lot.replacedBy)
     }
 
-    func hasRecalled(_ ranges: [ProtoRange]) throws -> Bool {
-        for range in ranges.compactMap({ DRECRange($0) })
-        where try state.hasRecalls(in: range.series) {
-            var serial: DRECSerial = range.first
-            while serial <= range.last,
-                let lot = try state.lot(holding: serial, of: range.series)?.value
-            {
-                if try mark(of: lot) != nil { return true }
-                serial = DRECSerial(lot.last + 1)
+    /// The kWh of some ranges that each recall has frozen.
+    func marked(in ranges: [ProtoRange]) throws -> [UInt64: UInt64] {
+        var amounts: [UInt64: UInt64] = [:]
+        for range in ranges {
+            guard let series = DRECRange(range)?.series, try state.hasRecalls(in: series) else {
+                continue
+            }
+            try forEachLot(in: range) { part, lot in
+                if try mark(of: lot) != nil { amounts[lot.recall, default: 0] += part.count }
             }
         }
-        return false
+        return amounts
+    }
+
+    /// The lots of an issued range, each with its part of the range.
+    func forEachLot(in range: ProtoRange, _ body: (DRECRange, ProtoLotValue) throws -> Void) throws
+    {
+        var rest: ProtoRange = range
+        while rest.first <= rest.last {
+            let found: (part: DRECRange, lot: ProtoLotValue) = try firstLot(of: rest)
+            try body(found.part, found.lot)
+            rest.first = found.part.last.rawValue + 1
+        }
     }
 
     /// Marks the recall's next lots, apart from those that another recall has frozen.
@@ -48,8 +59,7 @@ extension BlockExecution {
             guard try mark(of: found.lot) == nil else { continue }
             parts.append(found.part)
             value.count += found.part.count
-            // An owner has withdrawn these as wrong, and nobody relies on them.
-            if found.lot.owner != value.terms.producer, try !isWithdrawn(found.lot) {
+            if try isOwed(found.lot, by: AccountID(value.terms.producer), in: entry) {
                 value.owed += found.part.count
             }
         }

@@ -15,18 +15,26 @@ extension BlockExecution {
         case .confirm: ranges = try confirm(&value, entry, by: id).map { ProtoRange($0) }
         case .appeal: try appeal(&value, action, by: id)
         case .uphold: try uphold(&value, by: id)
-        case .dismiss: try dismiss(&value, by: id)
+        case .dismiss: try dismiss(&value, entry, by: id)
         case .replace:
             try replace(&value, action, by: id)
             ranges = action.ranges
         case .unspecified, .UNRECOGNIZED: throw Refusal(.recallInvalid, "step", "It is unknown.")
         }
+        try store(value, at: entry, after: action.step, ranges: ranges)
+    }
+
+    mutating func store(
+        _ value: ProtoRecallValue, at entry: LogIndex, after step: ProtoRecallStep,
+        ranges: [ProtoRange]
+    ) throws {
         set(value, for: .recall(entry))
         updateDebt(value, entry)
+        try updateRestriction(value, entry)
         var event: ProtoRecallChanged = ProtoRecallChanged()
         event.recall = entry.rawValue
         event.producer = value.terms.producer
-        event.step = action.step
+        event.step = step
         event.ranges = ranges
         event.owed = value.dismissed > 0 ? 0 : value.owed
         record(.recallChanged(event))
@@ -62,6 +70,7 @@ extension BlockExecution {
         let producer: AccountID = AccountID(terms.producer)
         _ = try requireAccount(producer, "terms.producer")
         try requireRecaller(id, of: producer)
+        try requireNotBarred(id, against: producer)
         let document: ProtoDocumentValue = try requireDocument(
             LogIndex(terms.document), "terms.document")
         guard document.kind == .case, [id, producer].allSatisfy(document.parties.contains) else {
@@ -81,7 +90,7 @@ extension BlockExecution {
     }
 
     private func requireRecaller(_ id: AccountID, of producer: AccountID) throws {
-        guard try authoriseAttestor(id).kind.mayRecall, try mayJudge(id, readingsOf: producer)
+        guard try authoriseAttestor(id).kind.mayRecall, try mayAccuse(id, producer)
         else {
             throw Refusal(
                 .reviewerNotIndependent, "account",
@@ -112,20 +121,22 @@ extension BlockExecution {
     ) throws -> [DRECRange] {
         let producer: AccountID = AccountID(value.terms.producer)
         try requireRecaller(id, of: producer)
-        try require(value, isIn: [.open, .confirmed, .appealed])
+        let isFinal: Bool = value.status(at: context.time.rawValue) == .final
+        if !hasRules10 || !isFinal { try require(value, isIn: [.open, .confirmed, .appealed]) }
         guard !value.isWhollyMarked else { throw Refusal(.alreadySo, "recall") }
         if value.confirmer == 0 {
             let opener: AccountID = AccountID(value.opener)
-            guard try isIndependent(id, of: opener), try mayJudge(opener, readingsOf: producer)
+            guard try isIndependent(id, of: opener), try mayAccuse(opener, producer)
             else {
                 throw Refusal(
                     .reviewerNotIndependent, "account",
                     "A recall needs two reviewers who are independent of each other and of "
                         + "\(producer); \(opener) opened it.")
             }
+            try requireNotBarred(id, against: producer)
             value.confirmer = id.rawValue
         }
-        value.marked = context.time.rawValue
+        if !isFinal { value.marked = context.time.rawValue }
         return try markNext(of: &value, entry)
     }
 
@@ -158,14 +169,44 @@ extension BlockExecution {
     }
 
     /// A reviewer may take back its own recall until it is confirmed.
-    private mutating func dismiss(_ value: inout ProtoRecallValue, by id: AccountID) throws {
+    private mutating func dismiss(
+        _ value: inout ProtoRecallValue, _ entry: LogIndex, by id: AccountID
+    ) throws {
         if id.rawValue == value.opener, value.confirmer == 0 {
             try authoriseAttestor(id)
         } else {
             try requireInitiative(id)
+            // Those who approve a proposal are checked when they vote.
+            if decision?.stage != .approved,
+                try parties(toDismissalOf: entry).contains((decision?.proposer ?? id).rawValue)
+            {
+                throw Refusal(.partyToDispute, "account")
+            }
         }
-        try require(value, isIn: [.open, .confirmed, .appealed])
+        let afterBan: [ProtoRecallStatus] = try hasBannedReviewer(value) ? [.final] : []
+        try require(value, isIn: [.open, .confirmed, .appealed] + afterBan)
         value.dismissed = context.time.rawValue
+        try barReviewers(of: value)
+    }
+
+    /// The accounts that would gain by a dismissal, and so take no part in it (L72).
+    func parties(toDismissalOf entry: LogIndex) throws -> [UInt64] {
+        guard hasRules10, let value = try state.recall(entry), try !hasBannedReviewer(value) else {
+            return []
+        }
+        var parties: Set<UInt64> = [value.appellant, value.terms.producer]
+        for range in value.terms.ranges {
+            try forEachLot(in: range) { _, lot in
+                if lot.recall == entry.rawValue || !value.isWhollyMarked {
+                    parties.insert(lot.owner)
+                }
+            }
+        }
+        return parties.sorted()
+    }
+
+    private func hasBannedReviewer(_ value: ProtoRecallValue) throws -> Bool {
+        try hasRules10 && [value.opener, value.confirmer].contains { try isBanned(AccountID($0)) }
     }
 }
 

@@ -16,11 +16,25 @@ extension BlockExecution {
         }
         try require(value, isIn: id == producer ? [.confirmed, .appealed, .final] : [.final])
         let recalled: [DRECRange] = try owedParts(of: action)
+        let count: UInt64 = action.ranges.kilowattHours
+        let isWaived: Bool = hasRules10 && id == holder && action.replacements.isEmpty
+        if !isWaived {
+            try giveReplacements(of: action, for: recalled[0].series, from: producer)
+            value.replaced += count
+        }
+        try setMark(RecallMark(recall: action.recall, replacedBy: nextIndex.rawValue), on: recalled)
+        value.owed -= count
+    }
+
+    private mutating func giveReplacements(
+        of action: ProtoRecall, for series: SeriesID, from producer: AccountID
+    ) throws {
         let replacements: [DRECRange] = try checkRanges(action.replacements)
-        for range in replacements { try check(range, replaces: recalled[0].series) }
+        for range in replacements { try check(range, replaces: series) }
         // The movement shows that the replacements exist, so their sum cannot overflow.
         do {
-            try move(replacements, LotMovement(.replace, from: producer, to: holder))
+            try move(
+                replacements, LotMovement(.replace, from: producer, to: AccountID(action.holder)))
         } catch let refusal as Refusal {
             throw Refusal(refusal.code, "replacements", refusal.detail, limit: refusal.limit)
         }
@@ -28,9 +42,6 @@ extension BlockExecution {
         guard action.replacements.kilowattHours == count else {
             throw Refusal(.recallInvalid, "replacements", "They must be \(count).", limit: count)
         }
-        try setMark(RecallMark(recall: action.recall, replacedBy: nextIndex.rawValue), on: recalled)
-        value.owed -= count
-        value.replaced += count
     }
 
     /// The named D-RECs, divided where their lots end; at least one part.
@@ -40,9 +51,8 @@ extension BlockExecution {
             throw Refusal(.recallInvalid, "ranges", "They must be of one series.")
         }
         var parts: [DRECRange] = []
-        for var rest in action.ranges {
-            while rest.first <= rest.last {
-                let (part, lot) = try firstLot(of: rest)
+        for range in action.ranges {
+            try forEachLot(in: range) { part, lot in
                 guard lot.recall == action.recall, lot.owner == action.holder,
                     try !isWithdrawn(lot)
                 else {
@@ -59,7 +69,6 @@ extension BlockExecution {
                     throw Refusal(.tooManyLots, "ranges", limit: UInt64(limit))
                 }
                 parts.append(part)
-                rest.first = part.last.rawValue + 1
             }
         }
         return parts
@@ -89,7 +98,6 @@ extension BlockExecution {
         }
     }
 
-    /// Keeps a producer from disposing of D-RECs that it may need as replacements.
     mutating func requireNoDebt(of id: AccountID, _ field: String) throws {
         // One look-up for each block, instead of one for each transfer.
         if hasDebts == nil {

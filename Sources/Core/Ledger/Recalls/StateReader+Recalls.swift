@@ -48,13 +48,17 @@ extension ProtoRecallStatus {
     /// Whether a recall waits for an account: for the initiative's decision on an appeal, or for a
     /// reviewer to confirm it or to finish its marking.
     ///
-    /// - Parameter mayJudge: whether the account may recall, and is independent of another one.
+    /// - Parameters:
+    ///   - finishesFinal: whether the rules allow marking in a final recall.
+    ///   - mayJudge: whether the account may recall, and is independent of another one.
     package func awaits(
-        _ account: AccountID, isWhollyMarked: Bool, opener: AccountID, producer: AccountID,
+        _ account: AccountID, isWhollyMarked: Bool, finishesFinal: Bool, opener: AccountID,
+        producer: AccountID,
         mayJudge: (AccountID) throws -> Bool
     ) rethrows -> Bool {
         guard account != .initiative else { return self == .appealed }
-        guard !isWhollyMarked, self == .open || isContestable else { return false }
+        guard !isWhollyMarked, self == .open || isContestable || self == .final && finishesFinal
+        else { return false }
         return try mayJudge(producer) && (self != .open || mayJudge(opener))
     }
 }

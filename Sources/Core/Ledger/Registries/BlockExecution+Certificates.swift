@@ -8,7 +8,7 @@ extension BlockExecution {
         _ action: ProtoRequestCertificates, of id: AccountID
     ) throws {
         try authorise(.trading, for: id)
-        try requireNoDebt(of: id, "account")
+        try requireUnrestricted(id, "account")
         let range = try eacs(action.project, action.vintage, action.first, action.last)
         let programme = try requireProgramme(action.programme, "programme")
         let project = PoolID(action.project)

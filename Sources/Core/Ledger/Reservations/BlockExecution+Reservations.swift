@@ -60,7 +60,7 @@ extension BlockExecution {
         _ action: ProtoAnswerReservation, of id: AccountID
     ) throws {
         try authorise(.trading, for: id)
-        if !action.declined { try requireNoDebt(of: id, "account") }
+        if !action.declined { try requireUnrestricted(id, "account") }
         let entry = LogIndex(action.reservation)
         var reservation = try openReservation(entry)
         let answerBy = reservation.terms.answerBy
@@ -82,6 +82,7 @@ extension BlockExecution {
             let (_, value) = try requireDevice(device, of: id, "devices")
             guard !action.declined else { continue }
             try requireNotSuspended(device, "devices")
+            try requireNotPaused([device], of: id, "devices")
             let country = value.details.country
             let project = try project(of: entry, in: country, &reservation, &projects)
             try give(device, to: project, reservation.terms)

@@ -115,6 +115,8 @@ extension ProtoBaselineValue {
         assignedUntil = reader.number(4)
         if let found = reader.message(5, ProtoDeviceApproval.init(from:)) { approval = found }
         waitingWattHours = reader.number(6)
+        formerReviewer = reader.number(7)
+        resumed = reader.number(8)
     }
 }
 
@@ -125,6 +127,7 @@ extension ProtoDeviceApproval {
         firstDay = reader.number(2)
         watts = reader.number(3)
         meterChecked = reader.number(4)
+        panelWatts = reader.number(5)
     }
 }
 

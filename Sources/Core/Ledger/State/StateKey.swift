@@ -59,6 +59,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case suspensionPause = 61
     case monthGroup = 62
     case baselineGroup = 63
+    case restriction = 64
+    case dealings = 65
 
     /// The name in a leaf's path.
     package var name: String {
@@ -119,6 +121,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .suspensionPause: "suspension-pause"
         case .monthGroup: "month-group"
         case .baselineGroup: "baseline-group"
+        case .restriction: "restriction"
+        case .dealings: "dealings"
         }
     }
 
@@ -127,7 +131,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         switch self {
         case .counters, .supply: 0
         case .rate, .baselineGroup: 1
-        case .monthGroup: 2
+        case .monthGroup, .restriction, .dealings: 2
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
             .verification, .offer, .balance, .document, .sale, .recovery, .recall, .inspection,

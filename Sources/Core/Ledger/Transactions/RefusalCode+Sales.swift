@@ -16,10 +16,10 @@ extension RefusalCode {
         case .approvalMissing: "No approval covers the readings that wait."
         case .recallInvalid: "This account cannot take this step of the recall now."
         case .inspectionInvalid: "This account cannot take this step of the inspection now."
-        case .replacementsOwed: "The producer must first replace recalled D-RECs."
-        case .suspendedRecently: "This member's last suspension of it ended less than 30 days ago."
+        case .replacementsOwed: "A recall restricts this producer."
+        case .suspendedRecently: "This account cannot act against the same party again yet."
         case .quorumAtRisk: "One account could then decide alone, or the active ones not at all."
-        case .partyToDispute: "A party to the sale or the reservation cannot vote on it."
+        case .partyToDispute: "A party to the sale, reservation or recall cannot decide on it."
         default: "The new keys' consent is invalid or has expired."
         }
     }

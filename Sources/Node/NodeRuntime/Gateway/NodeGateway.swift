@@ -240,6 +240,12 @@ extension NodeGateway {
         try await readNow { try $0.accounts(relyingOn: ranges, at: $1) }
     }
 
+    package func replacements(of producer: AccountID, from devices: DeviceRanges?) async throws
+        -> RecallScope
+    {
+        try await readNow { try $0.replacements(of: producer, from: devices, at: $1) }
+    }
+
     package func scope(ofRecall entry: LogIndex) async throws -> RecallScope? {
         try await readNow { try $0.scope(ofRecall: entry, at: $1) }
     }

@@ -49,7 +49,7 @@ struct SellerStock: Sendable {
 
     func isCurrent(history end: UInt64, _ now: LatestChanges, at time: Timestamp) -> Bool {
         history == end && changes.sanctions == now.sanctions && changes.day == now.day
-            && (!hasOffers || changes == now && time.rawValue <= nextExpiry)
+            && (!hasOffers || changes == now) && time.rawValue <= nextExpiry
     }
 
     func updated(
@@ -154,6 +154,21 @@ struct SellerStock: Sendable {
             listing.available = try access.stock(of: [range])
             stock.listings.append(listing)
         }
+        try stock.addRecalls(access, at: time)
         return stock
+    }
+
+    private mutating func addRecalls(_ access: ChainAccess, at time: Timestamp) throws {
+        let recalls: [RecallRecord] = try access.recalls(of: seller, at: time).filter(\.isLive)
+        let isRestricted: Bool = try access.isRestricted(seller, at: time)
+        for index in listings.indices {
+            let own: [RecallRecord] = recalls.filter {
+                $0.devices.overlaps(listings[index].devices.all)
+            }
+            listings[index].recall = own.first(where: \.status.isInForce) ?? own.first
+            listings[index].isRestricted = isRestricted
+        }
+        nextExpiry = recalls.compactMap { $0.restrictsUntil ?? $0.deadline }.map(\.rawValue).reduce(
+            nextExpiry, min)
     }
 }

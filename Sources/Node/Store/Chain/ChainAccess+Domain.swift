@@ -32,6 +32,8 @@ extension ChainAccess {
             let parameters = try parameters(at: time),
             let country = CountryCode(value.details.country)
         else { return [] }
+        let watts: UInt64 = try baseline(of: device).approval.ceilingWatts(
+            for: value.details.capacityWatts)
         let yield = try self.yield(of: country, at: time)
         return try leaves(
             from: StateKey(.deviceMonth, device.rawValue, 0),
@@ -45,7 +47,7 @@ extension ChainAccess {
                 + Array(repeating: 0, count: max(0, month.dayCount - stored.dayWattHours.count))
             func ceiling(seconds: UInt64, yieldMilli: UInt64, factor: UInt64) -> UInt64 {
                 Ceiling.period(
-                    capacity: Watts(value.details.capacityWatts), seconds: seconds,
+                    capacity: Watts(watts), seconds: seconds,
                     years: Ceiling.completedYears(
                         from: Timestamp(value.details.commissioned), to: month.end),
                     yieldMilli: yieldMilli,

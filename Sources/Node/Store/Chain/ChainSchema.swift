@@ -105,6 +105,9 @@ enum ChainSchema {
             try ChainAccess(db).indexAllSuspendedRuns()
         }
         migrator.registerMigration("deliveries by local month") { try countDeliveries($0) }
+        migrator.registerMigration("energy approved by banned reviewers") {
+            try ChainAccess($0).indexBannedApprovals()
+        }
     }
 
     private static func addLapses(_ db: Database) throws {

@@ -24,13 +24,13 @@ extension ChainAccess {
         return try frame.sample(seed: seed, owner: owner)
     }
 
-    /// Each watt-hour counts for the latest published inspection whose frame had it.
+    /// Each watt-hour counts for each inspector's latest published inspection whose frame had it.
     package func inspections(covering ranges: [DRECRange], at time: Timestamp) throws
         -> InspectionCoverage
     {
         let published: [InspectionRecord] = try list(
             ListQuery<InspectionRecord>(), limit: .max - 1, at: time, steps: ListSteps(.max)
-        ).items.filter { $0.status == .published }
+        ).items.filter { $0.status == .published && !$0.isVoid }
         guard !published.isEmpty else { return InspectionCoverage() }
         var rest: [DRECRange] = try scope(of: ranges.merged) { _ in true }.ranges
         var parts: [InspectionCoverage.Part] = published.map(InspectionCoverage.Part.init)
@@ -49,7 +49,7 @@ extension ChainAccess {
             }
             guard !candidates.isEmpty else { continue }
             try forEachPiece(of: range.series, in: range.energy) { piece, placed in
-                let latest: Int? = try candidates.first {
+                let covering: [Int] = try candidates.filter {
                     try published[$0].has(piece, placedBy: placed) {
                         if owners[piece.device] == nil {
                             owners[piece.device] = try owner(of: DeviceID(piece.device))
@@ -57,7 +57,14 @@ extension ChainAccess {
                         return owners[piece.device] ?? nil
                     }
                 }
-                if let latest { parts[latest].wattHours += UInt64(piece.energy.count) }
+                var inspectors: Set<UInt64> = []
+                for index in covering
+                where inspectors.insert(published[index].value.inspector).inserted {
+                    parts[index].wattHours += UInt64(piece.energy.count)
+                    if inspectors.count > 1 {
+                        parts[index].sharedWattHours += UInt64(piece.energy.count)
+                    }
+                }
             }
         }
         var coverage: InspectionCoverage = InspectionCoverage()

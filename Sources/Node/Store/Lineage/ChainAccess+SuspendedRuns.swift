@@ -10,7 +10,7 @@ import Wire
 /// every list. They are found once, when the suspension starts. A suspended device or producer
 /// gains no energy, so its runs change only if some of that energy is withdrawn or frozen.
 extension ChainAccess {
-    /// `subject` is a device's number, or an account's number negated.
+    /// `subject` is a device's number, an account's number negated, or 0 for banned reviewers.
     static let suspendedRunTable: String = """
         CREATE TABLE suspended_run (
             subject INTEGER NOT NULL, project INTEGER NOT NULL, vintage INTEGER NOT NULL,
@@ -33,6 +33,9 @@ extension ChainAccess {
     /// The doubted parts of a range, each with the note that names the cause.
     func suspensionFacts(in range: DRECRange, _ recalls: RecallReader) throws -> [Standing.Fact] {
         try suspendedRuns(meeting: range).flatMap { subject, run -> [Standing.Fact] in
+            if subject == Self.bannedReviewers {
+                return [.verdict(.doubted, run), .note(.reviewerBanned, run)]
+            }
             guard case .device(let device) = OversightSubject(sql: subject) else {
                 return try factsOfSuspendedProducer(in: run)
             }
@@ -40,13 +43,13 @@ extension ChainAccess {
             let notes: [Standing.Fact] =
                 unknown.map { .note(.sourceUnknown, $0) }
                 + [run].subtracting(unknown).map { .note(.deviceSuspended, $0) }
-            guard let decided = try recalls.decided(of: run, from: device) else {
-                return [.verdict(.doubted, run)] + notes
-            }
-            let recalled: [DRECRange] = try lots(meeting: decided).filter(recalls.isRecalled)
-                .map(\.range)
-            return notes + [run].subtracting([decided]).map { .verdict(.doubted, $0) }
-                + [decided].subtracting(recalled).map { .note(.madeGood, $0) }
+            let decided: [DRECRange] = try recalls.decided(of: run, from: device)
+            let recalled: [DRECRange] = try decided.flatMap(lots(meeting:)).filter(
+                recalls.isRecalled
+            )
+            .map(\.range).merged
+            return notes + [run].subtracting(decided).map { .verdict(.doubted, $0) }
+                + decided.subtracting(recalled).map { .note(.madeGood, $0) }
         }
     }
 
@@ -79,11 +82,8 @@ extension ChainAccess {
             .map { OversightSubject(sql: $0) }.flatMap { subject -> [DRECRange] in
                 let runs: [DRECRange] = try suspendedRuns(of: subject)
                 guard case .device(let device) = subject else { return runs }
-                return try runs.flatMap { run -> [DRECRange] in
-                    guard let decided = try recalls.decided(of: run, from: device) else {
-                        return [run]
-                    }
-                    return [run].subtracting([decided])
+                return try runs.flatMap {
+                    try [$0].subtracting(recalls.decided(of: $0, from: device))
                 }
             }
     }
@@ -152,7 +152,9 @@ extension ChainAccess {
             due.formUnion(
                 try suspendedRuns(meeting: range).map { OversightSubject(sql: $0.subject) })
         }
+        let hasLostEnergy: Bool = due.remove(OversightSubject(sql: Self.bannedReviewers)) != nil
         for subject in due { try indexSuspendedRuns(of: subject) }
+        if try hasLostEnergy || changesBannedApprovals(block) { try indexBannedApprovals() }
     }
 
     func indexAllSuspendedRuns() throws {
@@ -164,13 +166,17 @@ extension ChainAccess {
     }
 
     private func indexSuspendedRuns(of subject: OversightSubject) throws {
-        try run("DELETE FROM suspended_run WHERE subject = ?", [subject.sql])
-        guard try suspension(of: subject)?.reason.doubtsEnergy == true else { return }
-        for range in try drecs(with: subject) {
+        let isDoubted: Bool = try suspension(of: subject)?.reason.doubtsEnergy == true
+        try setRuns(isDoubted ? drecs(with: subject) : [], of: subject.sql)
+    }
+
+    func setRuns(_ ranges: [DRECRange], of subject: Int64) throws {
+        try run("DELETE FROM suspended_run WHERE subject = ?", [subject])
+        for range in ranges {
             try run(
                 "INSERT INTO suspended_run VALUES (?, ?, ?, ?, ?, ?)",
                 [
-                    subject.sql, range.series.project.sql, range.series.vintage,
+                    subject, range.series.project.sql, range.series.vintage,
                     range.serials.lowerBound, range.serials.upperBound,
                     IntervalIndex.scale(of: range.serials),
                 ])

@@ -21,7 +21,7 @@ final class StandingReader {
 
     private let access: ChainAccess
     private let time: Timestamp
-    private let recalls: RecallReader
+    let recalls: RecallReader
     private var series: [SeriesID: Series] = [:]
     private var suspended: [AccountID: Bool] = [:]
     private var corrections: [LogIndex: Bool] = [:]
@@ -59,6 +59,7 @@ final class StandingReader {
         }
         if known.hasSuspendedRuns { facts += try access.suspensionFacts(in: range, recalls) }
         if known.hasRecalls { facts += try recalls.facts(in: range) }
+        facts += try recalls.factsOfUnmarked(in: range)
         // A request locks D-RECs, so active ones have no certificate.
         if known.hasCertificates, lot.status != .active {
             for (first, value) in try access.certificateValues(of: range, limit: .max) {
@@ -134,7 +135,7 @@ final class StandingReader {
         return (doubts[project] ?? []).compactMap { $0.intersection(range) }
     }
 
-    private func bannedAttestors() throws -> Set<UInt64> {
+    func bannedAttestors() throws -> Set<UInt64> {
         if let banned { return banned }
         var found: Set<UInt64> = []
         let leaves = try access.leaves(

@@ -29,9 +29,17 @@ package struct StoredRecords: RecordReader {
         var oversight: Oversight = Oversight()
         oversight.review = try access.validReview(of: subject)
         oversight.suspension = try access.suspension(of: subject)
+        if case .account(let id) = subject,
+            let used = try access.message(
+                ProtoLimitValue.self, for: .limit(of: id, year: CivilDay(time).year))
+        {
+            oversight.approvedWatts = used.approvedWatts
+        }
         guard case .device(let id) = subject else { return oversight }
         let baseline: ProtoBaselineValue = try access.baseline(of: id)
         oversight.waitingWattHours = baseline.waitingWattHours
+        oversight.pausedBy = try standing.recalls.pause(of: id, baseline)?.rawValue ?? 0
+        if !baseline.hasApproval { oversight.formerReviewer = baseline.formerReviewer }
         if baseline.hasApproval,
             try access.standing(ofReviewer: AccountID(baseline.approval.reviewer)) == .active
         {

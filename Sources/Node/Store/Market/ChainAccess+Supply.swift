@@ -8,14 +8,18 @@ import Wire
 extension ChainAccess {
     /// An account's D-RECs that can go into escrow, ascending.
     package func sellable(of owner: AccountID, at time: Timestamp) throws -> [DRECRange] {
-        guard try debts(of: owner, at: time).isEmpty else { return [] }
+        guard try !isRestricted(owner, at: time) else { return [] }
+        return try ranges(available(to: owner, at: time)) { $0.kind != .attested }
+    }
+
+    /// An account's active D-RECs without a fault, ascending.
+    func available(to owner: AccountID, at time: Timestamp) throws -> [DRECRange] {
         let query: ListQuery<LotRecord> = ListQuery([
             .lotOwner: .number(owner.rawValue),
             .lotStatus: .number(UInt64(ProtoLotStatus.active.rawValue)),
         ])
-        let ranges: [DRECRange] = try list(query, limit: .max - 1, at: time, steps: ListSteps(.max))
+        return try list(query, limit: .max - 1, at: time, steps: ListSteps(.max))
             .items.flatMap(\.standing.parts).filter { $0.verdict == .available }.map(\.range).merged
-        return try self.ranges(ranges) { $0.kind != .attested }
     }
 
     private func ranges(
@@ -165,7 +169,8 @@ extension ChainAccess {
     {
         let recalled: [LotRecord] = try seriesWithRecalls().flatMap(recalled(in:))
             .flatMap(lots(meeting:))
-        let undecided: [DRECRange] = try undecidedRuns(recallsAsOfLastBlock())
+        let reader: RecallReader = try recallsAsOfLastBlock()
+        let undecided: [DRECRange] = try undecidedRuns(reader) + reader.confirmedRanges()
         let doubted: [DRECRange] = (undecided + recalled.map(\.range)).merged
             .subtracting(recalled.filter { $0.replacedBy != nil }.map(\.range))
         var months: [CivilMonth: UInt64] = [:]

@@ -60,24 +60,30 @@ extension ChainAccess {
     }
 
     /// Earlier recalls of these devices count towards the amount. Those of other devices only make
-    /// their D-RECs unavailable.
+    /// their D-RECs unavailable. Nothing after the case counts, since the producer knew of it then.
     private func choose(among shares: [Share], _ readings: FalseReadings, at time: Timestamp) throws
         -> [DRECRange]
     {
         let marks: RecallReader = RecallReader(self, at: time)
         let standing: StandingReader = StandingReader(self, at: time)
-        var terms: [LogIndex: ProtoRecallTerms] = [:]
+        let opened: UInt64 = try readings.document.flatMap(document)?.time ?? .max
+        var others: [LogIndex: ProtoRecallValue] = [:]
         var falseWattHours: UInt64 = 0
         var recalledBefore: UInt64 = 0
         var free: [Share] = []
         for share in shares {
-            for lot in try lots(meeting: share.range) where try !standing.isWithdrawn(lot) {
+            for lot in try lots(meeting: share.range) {
+                if lot.entry < readings.document ?? LogIndex(.max), try standing.isWithdrawn(lot) {
+                    continue
+                }
                 guard let part = lot.range.intersection(share.range) else { continue }
                 falseWattHours += part.count * share.wattHours
                 if let entry = lot.recall, try marks.isRecalled(lot) {
-                    if terms[entry] == nil { terms[entry] = try recall(entry)?.terms }
-                    if let other = terms[entry], other.document != readings.document?.rawValue {
-                        let devices: DeviceRanges = DeviceRanges(kept: other.devices)
+                    if others[entry] == nil { others[entry] = try recall(entry) }
+                    if let other = others[entry], other.marked <= opened,
+                        other.terms.document != readings.document?.rawValue
+                    {
+                        let devices: DeviceRanges = .init(kept: other.terms.devices)
                         if devices.overlaps(readings.devices) { recalledBefore += part.count }
                         continue
                     }

@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 package import LedgerSchema
 package import Primitives
 import Wire
@@ -6,10 +6,36 @@ import Wire
 /// Recalls, their holders, and the work that they leave.
 extension ChainAccess {
     /// Newest first.
-    func recalls(of producer: AccountID? = nil, at time: Timestamp) throws -> [RecallRecord] {
+    package func recalls(of producer: AccountID? = nil, at time: Timestamp) throws -> [RecallRecord]
+    {
         var query: ListQuery<RecallRecord> = ListQuery()
         query[.recallProducer] = producer.map { .number($0.rawValue) }
         return try list(query, limit: .max - 1, at: time, steps: ListSteps(.max)).items
+    }
+
+    /// Whether a recall keeps an account from disposing of its D-RECs.
+    package func isRestricted(_ id: AccountID, at time: Timestamp) throws -> Bool {
+        try !debts(of: id, at: time).isEmpty
+            || Restrictions(of: id, in: self, at: time).unsettled != nil
+    }
+
+    /// A producer's available D-RECs without any energy of its paused devices.
+    ///
+    /// - Parameter devices: leaves out the D-RECs that have no energy of these.
+    package func replacements(
+        of producer: AccountID, from devices: DeviceRanges?, at time: Timestamp
+    ) throws -> RecallScope {
+        let restrictions: Restrictions = try .init(of: producer, in: self, at: time)
+        let named: Set<DeviceID> = restrictions.recalls.reduce(into: []) {
+            $0.formUnion($1.devices.devices)
+        }
+        let paused: Set<DeviceID> = try named.filter {
+            try restrictions.pause(of: $0, baseline(of: $0)) != nil
+        }
+        var ranges: [DRECRange] = try available(to: producer, at: time)
+        if !paused.isEmpty { ranges = try parts(of: ranges, without: DeviceRanges(paused)) }
+        if let devices { ranges = try ranges.subtracting(parts(of: ranges, without: devices)) }
+        return try scope(of: ranges) { _ in true }
     }
 
     /// The D-RECs that a recall has marked, or would mark if it is not confirmed; nil if there is
@@ -18,7 +44,7 @@ extension ChainAccess {
         guard let recall: RecallRecord = try item(entry.rawValue, at: time) else { return nil }
         let marks: RecallReader = RecallReader(self, at: time)
         let isPending: Bool =
-            !recall.value.isWhollyMarked && (recall.status == .open || recall.status.isContestable)
+            !recall.value.isWhollyMarked && recall.isLive
         return try scope(of: recall.ranges) { lot in
             try marks.isRecalled(lot) ? lot.recall == entry : isPending
         }
@@ -31,6 +57,7 @@ extension ChainAccess {
         let standing: StandingReader = StandingReader(self, at: Timestamp(0))
         var holders: [AccountID: RecallScope.Holder] = [:]
         var scope: RecallScope = RecallScope()
+        var waivers: [LogIndex: Bool] = [:]
         for range in ranges {
             for lot in try lots(meeting: range) where try accepts(lot) {
                 guard let part = lot.range.intersection(range), try !standing.isWithdrawn(lot)
@@ -40,10 +67,18 @@ extension ChainAccess {
                     holders.removeValue(forKey: lot.owner) ?? RecallScope.Holder(lot.owner)
                 holder.kilowattHours += part.count
                 if lot.status == .redeemed { holder.redeemed += part.count }
-                if lot.replacedBy == nil {
-                    holder.ranges.append(part)
+                if let entry = lot.replacedBy {
+                    if waivers[entry] == nil {
+                        waivers[entry] = try transaction(at: entry)?.body.recall.replacements
+                            .isEmpty
+                    }
+                    if waivers[entry] == true {
+                        holder.waived += part.count
+                    } else {
+                        holder.replaced += part.count
+                    }
                 } else {
-                    holder.replaced += part.count
+                    holder.ranges.append(part)
                 }
                 holders[lot.owner] = holder
             }
@@ -108,21 +143,25 @@ extension ChainAccess {
                 let holder: RecallScope.Holder? = try scope(ofRecall: recall.entry, at: time)?
                     .holders.first { $0.account == id }
                 work[.replacementsToTake, default: 0] +=
-                    holder.map { $0.kilowattHours - $0.replaced } ?? 0
+                    holder.map { $0.kilowattHours - $0.replaced - $0.waived } ?? 0
             }
-            if try awaits(recall, id) { work[.recallsToDecide, default: 0] += 1 }
+            if try awaits(recall, id, at: time) { work[.recallsToDecide, default: 0] += 1 }
         }
         return work
     }
 
-    private func awaits(_ recall: RecallRecord, _ id: AccountID) throws -> Bool {
-        try recall.status.awaits(
-            id, isWhollyMarked: recall.value.isWhollyMarked, opener: AccountID(recall.value.opener),
+    private func awaits(_ recall: RecallRecord, _ id: AccountID, at time: Timestamp) throws -> Bool
+    {
+        let hasRules10: Bool = try parameters(at: time)?.rules ?? 0 >= 10
+        return try recall.status.awaits(
+            id, isWhollyMarked: recall.value.isWhollyMarked, finishesFinal: hasRules10,
+            opener: AccountID(recall.value.opener),
             producer: AccountID(recall.value.terms.producer)
         ) { other in
             guard let own = try account(id), own.kind.mayRecall, own.status == .active else {
                 return false
             }
+            if hasRules10 { return try mayAccuse(id, other) }
             return try other != id && !own.isTied(to: other)
                 && account(other)?.isTied(to: id) == false
         }

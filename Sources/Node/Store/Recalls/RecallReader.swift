@@ -1,3 +1,4 @@
+import GRDB
 import Ledger
 import LedgerSchema
 import Primitives
@@ -9,7 +10,10 @@ final class RecallReader {
     private let access: ChainAccess
     private let time: Timestamp
     private var statuses: [LogIndex: ProtoRecallStatus] = [:]
-    private var decisions: [DeviceID: LogIndex?] = [:]
+    private var decisions: [DeviceID: [ProtoRecallTerms]] = [:]
+    private var named: [PoolID: (open: [DRECRange], confirmed: [DRECRange])] = [:]
+    private var restrictions: [UInt64: Restrictions] = [:]
+    private var hasAny: Bool?
 
     init(_ access: ChainAccess, at time: Timestamp) {
         self.access = access
@@ -19,6 +23,57 @@ final class RecallReader {
     /// The facts from the marks in a range, which may span several lots.
     func facts(in range: DRECRange) throws -> [Standing.Fact] {
         try access.lots(meeting: range).flatMap(facts(about:))
+    }
+
+    /// The facts about D-RECs that a recall names, but has not marked.
+    func factsOfUnmarked(in range: DRECRange) throws -> [Standing.Fact] {
+        guard try areThereAny() else { return [] }
+        let named: (open: [DRECRange], confirmed: [DRECRange]) = try named(in: range.series.project)
+        let confirmed: [DRECRange] = [range].intersecting(named.confirmed)
+        let all: [DRECRange] = ([range].intersecting(named.open) + confirmed).merged
+        let marked: [DRECRange] = try all.flatMap(access.lots(meeting:)).filter(isRecalled).map(
+            \.range
+        ).merged
+        return all.subtracting(marked).map { .note(.recallProposed, $0) }
+            + confirmed.subtracting(marked).map { .verdict(.doubted, $0) }
+    }
+
+    /// The recall that keeps a device from issuing.
+    func pause(of device: DeviceID, _ baseline: ProtoBaselineValue) throws -> LogIndex? {
+        guard try areThereAny(), let owner = try access.lastRevision(of: device)?.value.owner else {
+            return nil
+        }
+        if restrictions[owner] == nil {
+            restrictions[owner] = try Restrictions(of: AccountID(owner), in: access, at: time)
+        }
+        return restrictions[owner]?.pause(of: device, baseline)?.entry
+    }
+
+    /// The D-RECs that recalls in force name, marked or not.
+    func confirmedRanges() throws -> [DRECRange] {
+        guard try areThereAny() else { return [] }
+        return try access.recalls(at: time).filter(\.status.isInForce).flatMap(\.ranges).merged
+    }
+
+    private func areThereAny() throws -> Bool {
+        if hasAny == nil {
+            hasAny =
+                try access.first(atOrAfter: StateKey(.recall), upTo: StateKey(.recall, .max)) != nil
+        }
+        return hasAny == true
+    }
+
+    private func named(in id: PoolID) throws -> (open: [DRECRange], confirmed: [DRECRange]) {
+        if let known = named[id] { return known }
+        guard let pool = try access.message(ProtoProjectValue.self, for: .project(id)) else {
+            return ([], [])
+        }
+        let recalls: [RecallRecord] = try access.recalls(
+            of: pool.kind == .reservation ? nil : AccountID(pool.owner), at: time)
+        let open: [DRECRange] = recalls.filter { $0.status == .open }.flatMap(\.ranges).merged
+        let confirmed: [DRECRange] = recalls.filter(\.status.isInForce).flatMap(\.ranges).merged
+        named[id] = (open, confirmed)
+        return (open, confirmed)
     }
 
     func isRecalled(_ lot: LotRecord) throws -> Bool { try !facts(about: lot).isEmpty }
@@ -45,19 +100,48 @@ final class RecallReader {
     }
 
     /// The part of a suspended device's D-RECs that a final recall has decided on: the recall has
-    /// taken as many D-RECs as its false energy made, so the others are no longer in doubt.
-    func decided(of run: DRECRange, from device: DeviceID) throws -> DRECRange? {
-        if decisions[device] == nil { decisions[device] = .some(try decidingCase(of: device)) }
-        guard case let document?? = decisions[device] else { return nil }
-        return try access.drecs(of: run.series, issuedBefore: document)?.intersection(run)
+    /// taken as many D-RECs as its false energy made, so the others of its period are not in doubt.
+    func decided(of run: DRECRange, from device: DeviceID) throws -> [DRECRange] {
+        if decisions[device] == nil { decisions[device] = try decidingCases(of: device) }
+        var whole: [DRECRange] = []
+        var covered: RangeSet<UInt64> = .init()
+        for terms in decisions[device, default: []] {
+            guard
+                let earlier = try access.drecs(
+                    of: run.series, issuedBefore: LogIndex(terms.document))?.intersection(run)
+            else { continue }
+            if terms.start == 0, terms.end == 0 {
+                whole.append(earlier)
+                covered.insert(contentsOf: earlier.energy)
+            } else {
+                try covered.formUnion(energy(of: device, in: earlier, during: terms.period))
+            }
+        }
+        guard !covered.isEmpty, whole != [run] else { return whole }
+        let rest: [DRECRange] = try energy(of: device, in: run, during: 0..<UInt64.max).subtracting(
+            covered
+        ).ranges.compactMap { DRECRange(series: run.series, touching: $0) }
+        return try (whole + [run].subtracting((rest + access.earlierDRECs(in: run)).merged)).merged
     }
 
-    /// The latest case about a device whose recalls are all final, unless the device was suspended
+    private func energy(of device: DeviceID, in range: DRECRange, during period: Range<UInt64>)
+        throws -> RangeSet<UInt64>
+    {
+        try RangeSet(
+            access.energy(
+                in: range, where: "device = ?5 AND start >= ?6 AND start < ?7",
+                [
+                    device.sql, Int64(clamping: period.lowerBound),
+                    Int64(clamping: period.upperBound),
+                ]))
+    }
+
+    /// The cases about a device whose recalls are all final, unless the device was suspended
     /// after that.
-    private func decidingCase(of device: DeviceID) throws -> LogIndex? {
+    private func decidingCases(of device: DeviceID) throws -> [ProtoRecallTerms] {
         guard let owner = try access.lastRevision(of: device)?.value.owner,
             let suspension = try access.suspension(of: .device(device))
-        else { return nil }
+        else { return [] }
         let recalls: [RecallRecord] = try access.recalls(of: AccountID(owner), at: time).filter {
             DeviceRanges(kept: $0.value.terms.devices).contains(device)
         }
@@ -70,6 +154,6 @@ final class RecallReader {
                 return recall.status == .final && recall.value.isWhollyMarked
                     && suspension.time <= ended
             }
-        }.keys.max().map { LogIndex($0) }
+        }.values.map { $0[0].value.terms }
     }
 }

@@ -1,11 +1,11 @@
 import Client
 import FormData
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
 import PortalCore
 import PortalKit
-import Primitives
 import Wire
 import Workflows
 
@@ -62,8 +62,8 @@ struct PowerPage: VisitorPage {
         do {
             let request: Power.Request = try await power.request({ values.filled($0) }, client)
             // An invalid reason must be refused before the proposal is made.
-            if let reason = values.filled("why") {
-                _ = try Administration.comment(on: LogIndex(0), reason)
+            guard values["why"].utf8.count <= LedgerLimits.reasonBytes else {
+                throw ClientFailure.refused(Phrase("Shorten your reason."))
             }
             guard ConfirmationPage.isConfirmed(values) else { return preview(request, values) }
             if let problem = try await passwordProblem(values) {

@@ -1,5 +1,6 @@
 import Client
 import FormData
+import Foundation
 import HTTPTypes
 import Intake
 import Ledger
@@ -111,9 +112,18 @@ struct DevicePage: VisitorPage {
             guard let hash = DeviceNaming.hash(ofMeter: values["meter"]) else {
                 throw DeviceFields.problem("meter", Phrase("That is not a serial number."))
             }
+            if let question = try await question(
+                about: id, values, { $0.meterHash = Data(hash.bytes) })
+            {
+                return question
+            }
             try await editor.replaceMeter(of: id, by: hash)
         case .change:
             let start = try DeviceFields.start(form.mainField, values, now: model.now)
+            let question: PortalAnswer? = try await question(about: id, values) {
+                $0 = try DeviceFields.revised($0, by: values, now: model.now)
+            }
+            if let question { return question }
             try await editor.revise(id, from: start) {
                 try DeviceFields.revised($0, by: values, now: model.now)
             }
@@ -127,6 +137,19 @@ struct DevicePage: VisitorPage {
             try await editor.close([id], from: end)
         }
         return nil
+    }
+
+    /// Asks before a change that ends the approval.
+    private func question(
+        about id: DeviceID, _ values: FormValues,
+        _ change: (inout ProtoDeviceDetails) throws -> Void
+    ) async throws -> PortalAnswer? {
+        guard !ConfirmationPage.isConfirmed(values),
+            let warning = try await DeviceEditor.warning(beforeChanging: id, client, change)
+        else { return nil }
+        return ConfirmationPage.page(
+            HTML(warning), values, to: .device(id), tr("Yes, change it"), place: .devices,
+            back: .device(id), isGrave: true)
     }
 
     private func erase(_ model: DeviceModel, _ values: FormValues) async throws -> PortalAnswer {

@@ -54,7 +54,8 @@ struct DeviceView {
     private var waiting: HTML {
         let energy: WaitingEnergy? = WaitingEnergy(
             device.waitingWattHours ?? 0,
-            coverage: device.coverage.map { ($0.firstDay, $0.capacityWatts) })
+            coverage: device.coverage.map { ($0.firstDay, $0.capacityWatts) },
+            isPaused: device.pausedByRecall != nil)
         guard let energy else { return .empty }
         let papers: HTML = .link(.papers, tr("Send papers to a reviewer"))
         return .notice(HTML(energy.sentence), .waiting)

@@ -79,6 +79,7 @@ actor LedgerFollower: Chore {
                 }
             }
         }
+        notices += try await ApprovalNews(client: client, node: node).notices(of: entries)
         return try await addressed(notices, to: local)
     }
 

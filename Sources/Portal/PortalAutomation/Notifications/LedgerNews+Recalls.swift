@@ -27,6 +27,8 @@ extension LedgerNews {
             where body.account != AccountID.initiative.rawValue && body.recall.step == .dismiss:
                 [toProducer(.recallDismissed)]
             case .dismiss: [toProducer(.recallDismissed), toHolders(.recallDismissed)]
+            // Only the holder can waive, and it knows.
+            case .replace where body.recall.replacements.isEmpty: []
             case .replace:
                 [
                     toProducer(.certificatesReplaced),

@@ -8,7 +8,7 @@ extension NoticeKind {
             Phrase("{name} proposes to recall {amount} kWh of your energy as false", values)
         case .certificatesRecalled:
             Phrase(
-                "{amount} kWh are recalled as false: do not pay for or redeem them",
+                "{amount} kWh are recalled as false, and no longer count",
                 ["amount": amount])
         case .replacementsOwed:
             Phrase(
@@ -21,6 +21,11 @@ extension NoticeKind {
             Phrase("The recall of {amount} kWh is dismissed", ["amount": amount])
         case .certificatesReplaced:
             Phrase("{amount} recalled kWh were replaced", ["amount": amount])
+        case .approvalStopped:
+            Phrase(
+                "The approval of {count} device has paused or ended",
+                plural: "The approvals of {count} devices have paused or ended", count: amount)
+        case .megawattApproved: Phrase("{name} has approved over {amount} MW this year", values)
         default: nil
         }
     }

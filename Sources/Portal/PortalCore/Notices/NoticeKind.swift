@@ -31,7 +31,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     case papersReceived, papersApproved, approvalRevoked, caseMessage, reportReceived
     case pageWithdrawn, deviceSuspended, deviceReinstated, recoveryPending, recoveryChanged
     case certificatesRecalled, recallOpened, replacementsOwed, recallAppealed, recallUpheld
-    case recallDismissed, certificatesReplaced
+    case recallDismissed, certificatesReplaced, approvalStopped, megawattApproved
 
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
@@ -76,6 +76,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             Rule(.trading, .trading, .single, .sales)
         case .papersReceived, .papersApproved, .approvalRevoked, .approvalsAnnounced:
             Rule(.administration, [.devices, .attesting], .singleUntilMany, .papers)
+        case .approvalStopped: Rule(.administration, [.devices, .attesting], .summed, .papers)
+        case .megawattApproved: Rule(.administration, .admin, .single, .network)
         case .caseMessage: Rule(.administration, .admin, .singleUntilMany, .cases)
         case .reportReceived: Rule(.administration, .admin, .summed, .cases)
         case .portalRestored, .loginLocked: Rule(.security, .admin, .single, .help.at("restored"))
@@ -132,7 +134,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .accountRecovered, .accountSuspended, .certificatesFrozen, .certificatesWithdrawn,
             .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
             .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
-            .deviceSuspended, .pageWithdrawn, .approvalRevoked, .paymentOverdue, .sourceStopped,
+            .deviceSuspended, .pageWithdrawn, .approvalRevoked, .approvalStopped, .paymentOverdue,
+            .sourceStopped,
             .sourceSilent, .sourceRefused, .sourceDiffers, .certificatesDoubted,
             .certificatesRecalled, .recallOpened, .replacementsOwed, .portalRestored, .loginLocked:
             true

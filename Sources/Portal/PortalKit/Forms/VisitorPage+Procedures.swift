@@ -136,14 +136,13 @@ extension Procedure {
                 ]), tr("Yes, dismiss it")
             )
         case .replace:
-            (
-                tr(
-                    """
-                    The producer’s available certificates go to the holders of the recalled ones. \
-                    This cannot be undone, even if the recall is dismissed.
-                    """
-                ), tr("Yes, replace them")
-            )
+            effects.map {
+                (
+                    HTML($0),
+                    values.filled("settled") == nil
+                        ? tr("Yes, replace them") : tr("Yes, waive them")
+                )
+            }
         default: saleConfirmation(of: values)
         }
     }

@@ -2,6 +2,7 @@ package import Client
 import LedgerSchema
 import Localization
 import Markup
+import PortalCore
 import Primitives
 import Wire
 
@@ -18,6 +19,12 @@ extension DecisionView.Item {
             device.kind == .notStated
                 ? HTML(device.id.description) : "\(device.id.description) · \(device.kind.phrase)",
             detail: "\(capacity) · \(Language.current.country(device.country.description))")
+        if let recall = device.pausedByRecall {
+            findings.append(
+                tr(
+                    "<a>Recall {number}</a> pauses this device.", ["number": recall.urlText],
+                    link: .recall(recall)))
+        }
         let notStated: HTML = tr("Not stated")
         let meter: HTML =
             device.meterKey != nil

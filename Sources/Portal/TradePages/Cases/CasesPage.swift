@@ -77,7 +77,7 @@ package struct CasesPage: VisitorPage {
             view.warnings = warnings.sentences
             view.isDoubted = warnings.stopsSale
         }
-        if let named = DeviceRanges(thread.first.fields["devices"] ?? ""),
+        if let named = thread.first.devices(),
             let owner = view.accounts[thread.first.header.author]
         {
             var model: PapersModel = try await .load(
@@ -89,7 +89,8 @@ package struct CasesPage: VisitorPage {
             return .page(
                 PapersView(
                     model: model, owner: owner, isReviewer: isReviewer, form: form,
-                    messages: view.messages
+                    messages: view.messages,
+                    recalls: isReviewer ? try await recalls(of: owner.id, model) : []
                 ).page)
         }
         view.recall = LogIndex(argument: thread.first.fields["recall"] ?? "")
@@ -129,7 +130,7 @@ package struct CasesPage: VisitorPage {
         values.add(procedure.rawValue, as: "do")
         values.add(number.urlText, as: "document")
         let thread: DocumentThread = try await business.thread(number)
-        guard var chosen = DeviceRanges(thread.first.fields["devices"] ?? "") else { return [:] }
+        guard var chosen = thread.first.devices() else { return [:] }
         if choice == .ticked {
             chosen = DeviceRanges(
                 values.all(DecisionView.tickName).compactMap { DeviceID(argument: $0) })
@@ -179,5 +180,16 @@ package struct CasesPage: VisitorPage {
         }
         try await store.deleteReport(id)
         return .redirect(path)
+    }
+
+    /// Also those of the accounts that sold it one of the devices.
+    private func recalls(of owner: AccountID, _ model: PapersModel) async throws -> [RecallCase] {
+        let earlier: [DeviceID: V1.Device] = try await client.devices(
+            model.devices.compactMap(\.predecessor))
+        var recalls: [V1.Recall] = []
+        for id in Set(earlier.values.map(\.owner) + [owner]) {
+            recalls += try await client.all(.recalls(producer: id))
+        }
+        return RecallCase.all(recalls)
     }
 }

@@ -25,6 +25,8 @@ struct PapersView {
     let isReviewer: Bool
     let form: FormState
     let messages: HTML
+    /// Of the owner, and of the earlier owners of its devices.
+    var recalls: [RecallCase] = []
 
     private var first: OpenedDocument { model.thread.first }
     private var path: PortalURL { .paper(model.thread.number) }
@@ -56,7 +58,7 @@ struct PapersView {
                 "Independently reviewed devices: {reviewed} of {total}.",
                 ["reviewed": approved, "total": count]),
         ])
-        view.notice = form.notice
+        view.notice = form.notice + RecallsView.warning(about: recalls)
         view.figures = figures
         view.items = model.shown.map(item)
         view.pager = pager

@@ -1,3 +1,4 @@
+import Claims
 import Client
 import FormData
 import HTTPTypes
@@ -5,6 +6,7 @@ import Ledger
 import LedgerSchema
 import Localization
 import Markup
+import PortalAutomation
 import PortalCore
 import PortalKit
 import Primitives
@@ -16,6 +18,7 @@ struct RecallPage: VisitorPage {
     private static let devicesShown: Int = 10
 
     let visit: Visit
+    let claims: ClaimService
 
     func list(_ form: FormState) async throws -> PortalAnswer {
         let page = try await client.page(.recalls(), after: form.values.filled("cursor"))
@@ -48,6 +51,18 @@ struct RecallPage: VisitorPage {
             recall: recall, holders: holders,
             accounts: try await client.accounts(parties.compactMap(\.self) + shown),
             visitor: visitor, form: form)
+        view.hasRules10 = try await client.hasRules10()
+        if let own = holders.first(where: { $0.account == visitor.account }),
+            visitor.account != recall.first.producer, recall.pending.status.isInForce,
+            !view.awaitsUser
+        {
+            return .page(try await holdersView(view, own).page)
+        }
+        if view.awaitsUser {
+            view.others = RecallCase.all(
+                try await client.all(.recalls(producer: recall.first.producer))
+            ).filter { $0.number != recall.number }
+        }
         let devices: [DeviceID: V1.Device] = try await client.devices(
             recall.devices.devices.prefix(Self.devicesShown))
         let months: [DeviceID: [V1.DeviceMonth]] = try await client.latestMonths(
@@ -62,10 +77,61 @@ struct RecallPage: VisitorPage {
         return .page(view.page)
     }
 
+    private func holdersView(_ common: RecallView, _ own: V1.RecallHolder) async throws
+        -> HoldersRecallView
+    {
+        var view: HoldersRecallView = .init(
+            common: common, own: own, reports: try await reports(hitBy: common.recall))
+        if !own.ranges.isEmpty, common.recall.pending.status == .final {
+            view.available = try await ReplacementPlan(common.recall, client).given(
+                to: visitor.account
+            ).kilowattHours
+        }
+        return view
+    }
+
+    /// The user's reports with a redemption that the recall concerns.
+    private func reports(hitBy recall: RecallCase) async throws -> [HoldersRecallView.Report] {
+        guard visitor.roles.contains(.trading) else { return [] }
+        let stored: [StoredClaim] = try claims.all(of: visitor.account).map(\.claim).filter(
+            \.hasReport)
+        guard !stored.isEmpty else { return [] }
+        let all: [V1.Redemption] = try await client.all(.redemptions(account: visitor.account))
+        let named: [DRECRange] = recall.recalls.flatMap(\.ranges).merged
+        return try stored.compactMap { claim in
+            guard let report: ClaimReport = try claim.folder.load(ReportFiles.report) else {
+                return nil
+            }
+            let entries: Set<UInt64> = .init(report.redemptions.map(\.entry))
+            let own: [V1.Redemption] = all.filter { entries.contains($0.entry.rawValue) }
+            guard !own.flatMap(\.ranges).merged.intersecting(named).isEmpty else { return nil }
+            return .init(claim: claim, figures: report, standing: TodaysStanding(report, own))
+        }
+    }
+
+    /// Takes the replacements, and plans the report with them. The user then confirms that plan.
+    private func renew(_ number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
+        try require(.trading)
+        do {
+            _ = try await business.perform(.replace, { $0 == .recall ? number.urlText : nil })
+        } catch ClientFailure.refused(let reason) {
+            var state: FormState = .init(values: form.values)
+            state.notice = .notice(HTML(reason.phrase), .bad)
+            return try await refused(page(number, state))
+        }
+        return try await ClaimsPage(visit: visit, service: claims).change(form)
+    }
+
     func change(_ number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
+        if form.values["do"] == ClaimOperation.plan.rawValue {
+            return try await renew(number, form)
+        }
         var form: FileForm = form
         if form.values["do"].isEmpty {
-            form.values.add(form.values["choice"], as: "do")
+            // An objection ends nothing, so it needs no confirmation.
+            let objects: Bool = form.values["choice"] == RecallView.objection
+            if objects { form.values.add("yes", as: "sure") }
+            form.values.add(objects ? Procedure.dismiss.rawValue : form.values["choice"], as: "do")
             form.values.add(number.urlText, as: "recall")
         }
         if form.values["do"] == Procedure.appeal.rawValue, form.values.filled("note") == nil {

@@ -12,6 +12,7 @@ import Workflows
 /// A recall with its evidence, and the step that the user can take.
 struct RecallView {
     static let holdersShown: Int = 50
+    static let objection: String = "disagree"
 
     let recall: RecallCase
     let holders: [V1.RecallHolder]
@@ -23,17 +24,16 @@ struct RecallView {
     var reports: [DeviceID: ScreenReport] = [:]
     /// Its case, if the user can read it.
     var thread: DocumentThread?
+    /// The producer's other recalls, for whoever decides.
+    var others: [RecallCase] = []
+    var hasRules10: Bool = false
 
     private var status: ProtoRecallStatus { recall.pending.status }
-    private var names: AccountNames { AccountNames(accounts.compactMapValues(\.legalName)) }
+    var names: AccountNames { AccountNames(accounts.compactMapValues(\.legalName)) }
     private var isProducer: Bool { visitor.account == recall.first.producer }
-    private var awaitsUser: Bool {
-        accounts[visitor.account].map { recall.awaits($0, among: accounts) } ?? false
-    }
-
-    /// The user's recalled kWh that are not replaced.
-    private var ownAmount: UInt64 {
-        holders.first { $0.account == visitor.account }?.ranges.kilowattHours ?? 0
+    var awaitsUser: Bool {
+        accounts[visitor.account].map { recall.awaits($0, among: accounts, hasRules10: hasRules10) }
+            ?? false
     }
 
     var page: PortalPage {
@@ -52,7 +52,9 @@ struct RecallView {
                 "reviewer": HTML.account(recall.first.opener, names),
                 "producer": HTML.account(recall.first.producer, names),
             ])
-        view.notice = form.notice + form.alert("recall") + form.alert("confirmed")
+        view.notice =
+            form.notice + form.alert("recall") + form.alert("confirmed")
+            + RecallsView.warning(about: others) + producersStep
         view.figures = figures
         view.items = devices.map { device, months in
             var item: DecisionView.Item = DecisionView.Item(
@@ -66,7 +68,7 @@ struct RecallView {
             until: CivilDay(recall.pending.deadline ?? recall.first.opened))
         view.decision = (
             buttons.isEmpty ? tr("Status") : tr("Your decision"), .empty,
-            .paragraph(status.badge) + .paragraph(HTML(state), advice) + decision
+            .paragraph(status.badge) + .paragraph(HTML(state)) + decision
         )
         return view.page
     }
@@ -86,7 +88,7 @@ struct RecallView {
         ]
     }
 
-    private var facts: HTML {
+    var facts: HTML {
         let first: V1.Recall = recall.first
         let ranges: [DRECRange] = recall.recalls.flatMap(\.ranges)
         var links: [HTML] = ranges.prefix(10).map { .link("/drecs/\($0)", HTML($0.description)) }
@@ -139,12 +141,42 @@ struct RecallView {
             "<ol class=\"thread\">\(documents)</ol>")
     }
 
-    private var advice: HTML {
-        if isProducer, recall.owed > 0 {
-            return tr("You cannot sell, transfer or redeem until you have replaced them.")
+    func form(_ procedure: Procedure, fixed: [RequestField: String] = [:]) -> ProcedureForm {
+        ProcedureForm(
+            procedure, at: .recall(recall.number), form,
+            fixed: fixed.merging([.recall: recall.number.urlText]) { $1 })
+    }
+
+    /// Tells a restricted producer by whom, why and until when.
+    private var producersStep: HTML {
+        guard isProducer else { return .empty }
+        if let end = recall.pending.restrictsUntil {
+            let text: HTML = tr(
+                """
+                Until {time} (UTC) you cannot sell, transfer, redeem or correct, and these devices \
+                get no certificates. That continues if a second reviewer confirms.
+                """, ["time": end])
+            return SaleView.Step(
+                title: tr("Answer {name}", ["name": HTML(user: names[recall.first.opener])]),
+                body: .paragraph(text)
+                    + .row(
+                        .linkButton(
+                            .caseThread(recall.first.document), tr("Write a message"),
+                            isPrimary: true))
+            ).html
         }
-        guard !isProducer, status.isInForce, ownAmount > 0 else { return .empty }
-        return tr("The producer owes you {amount} kWh.", ["amount": ownAmount])
+        guard recall.owed > 0 else { return .empty }
+        var body: HTML = .paragraph(
+            tr("You cannot sell, transfer or redeem until you have replaced them."))
+        if visitor.roles.contains(.trading) {
+            let replace: ProcedureForm = form(.replace)
+            let choice: HTML.FormField = replace.field(
+                .devices, label: tr("Take them from these devices"),
+                hint: tr("If empty: from all that are not paused. You confirm on the next page."))
+            body += replace.html(tr("Replace the certificates"), isPrimary: true, .fields([choice]))
+        }
+        return SaleView.Step(title: tr("Replace {amount} kWh", ["amount": recall.owed]), body: body)
+            .html
     }
 
     private var buttons: [DecisionView.Button] {
@@ -155,24 +187,27 @@ struct RecallView {
                     ? (.uphold, tr("Uphold the recall"))
                     : (.confirmRecall, tr("Confirm the recall")))
         }
-        if isProducer, recall.owed > 0 { steps.append((.replace, tr("Replace the certificates"))) }
-        if !isProducer, ownAmount > 0, recall.recalls.contains(where: { $0.status == .final }) {
-            steps.append((.replace, tr("Take replacements")))
-        }
-        if status == .confirmed, isProducer || ownAmount > 0 {
+
+        if status == .confirmed, isProducer {
             steps.append((.appeal, tr("Appeal")))
         }
-        if visitor.isInitiative, status == .open || status.isContestable {
+        if visitor.isInitiative,
+            status == .open || status.isContestable || recall.pending.reviewerBanned == true
+        {
             steps.append((.dismiss, tr("Dismiss the recall")))
         } else if status == .open, visitor.account == recall.first.opener {
             steps.append((.dismiss, tr("Withdraw the recall")))
         }
-        return steps.filter { !visitor.roles.isDisjoint(with: $0.procedure.roles) }.map {
+        let buttons: [DecisionView.Button] = steps.filter {
+            !visitor.roles.isDisjoint(with: $0.procedure.roles)
+        }.map {
             DecisionView.Button(
                 $0.procedure.rawValue, $0.label,
-                isPrimary: [.uphold, .confirmRecall, .replace].contains($0.procedure),
+                isPrimary: [.uphold, .confirmRecall].contains($0.procedure),
                 isGrave: $0.procedure == .dismiss)
         }
+        guard awaitsUser, status == .open, visitor.roles.contains(.admin) else { return buttons }
+        return buttons + [DecisionView.Button(Self.objection, tr("I disagree"))]
     }
 
     private var decision: HTML {

@@ -6,6 +6,7 @@ import Markup
 import PortalCore
 import PortalKit
 import Primitives
+import Wire
 import Workflows
 
 /// The network's recalls, with the form that opens one. A holder may not know which concern it, so
@@ -25,6 +26,20 @@ struct RecallsView {
             body: form.notice + recallList + newRecall)
     }
 
+    /// For whoever decides about a producer.
+    static func warning(about recalls: [RecallCase]) -> HTML {
+        let links: [HTML] = recalls.filter {
+            $0.pending.status == .open || $0.pending.status.isInForce
+        }.prefix(10).map {
+            .link(.recall($0.number), "\($0.number.urlText) (\(grouped: $0.kilowattHours) kWh)")
+        }
+        guard !links.isEmpty else { return .empty }
+        return .notice(
+            tr(
+                "Recalls of this owner or a predecessor: {links}.",
+                ["links": HTML.enumeration(links)]), .waiting)
+    }
+
     private var recallList: HTML {
         let rows: [[HTML]] = recalls.map { recall in
             [
@@ -32,7 +47,9 @@ struct RecallsView {
                     .recall(recall.number), tr("Recall {number}", ["number": recall.number.urlText])
                 ),
                 HTML(user: names[recall.first.producer]), "\(grouped: recall.kilowattHours)",
-                recall.pending.status.badge,
+                recall.pending.status.badge
+                    + (recall.pending.reviewerBanned == true
+                        ? .status(tr("A reviewer is banned"), .waiting) : .empty),
             ]
         }
         let columns: [HTML.Column] = [

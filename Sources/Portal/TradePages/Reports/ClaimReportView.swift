@@ -16,6 +16,8 @@ struct ClaimReportView {
 
     let report: ClaimReport
     let warnings: [Phrase]
+    /// Whether it counts energy that is no longer good.
+    var isOutdated: Bool = false
     let inspections: ReportInspections
     let forms: ClaimForms
 
@@ -38,8 +40,10 @@ struct ClaimReportView {
             verification page.
             """
         )
+        let files: HTML = "<div class=\"row screen\">\(actions)</div>"
         let parts: [HTML] = [
             "\(warnings.map { HTML.notice(HTML($0), .bad) })",
+            isOutdated ? .folded(tr("Download the outdated files"), files) : .empty,
             "<p class=\"note screen\">\(hint)</p>", summary,
             ClaimFigures.list(report.remarks.map { HTML($0) }), figures.headline,
             figures.byMarket, figures.emissions, hours, impact, certificates, inspected, criteria,
@@ -47,7 +51,8 @@ struct ClaimReportView {
         ]
         return PortalPage(
             Phrase("Renewable electricity report"), menu: .reports,
-            subtitle: forms.claim.subtitle, actions: "<div class=\"row screen\">\(actions)</div>",
+            subtitle: forms.claim.subtitle,
+            actions: isOutdated ? forms.button(.plan, tr("Renew the report")) : files,
             hasProblems: forms.form.hasProblems,
             body: "\(forms.form.notice)<div class=\"report\">\(parts)</div>"
                 + forms.changes(more: forms.renewal))

@@ -37,12 +37,13 @@ struct ClaimsPage: VisitorPage {
         {
             let redeemed: [V1.Redemption] = try await report.redemptions(
                 of: visitor.account, client)
+            let standing: TodaysStanding = .init(report, redeemed)
             let warnings: [Phrase] =
-                try await replacement(of: report) + suspension(in: report, redeemed)
+                try await replacement(of: report) + warnings(about: standing)
                 + claim.folder.reportWarnings()
             return .page(
                 ClaimReportView(
-                    report: report, warnings: warnings,
+                    report: report, warnings: warnings, isOutdated: standing.faulty > 0,
                     inspections: try await ReportInspections(redeemed, client), forms: forms
                 ).page)
         }
@@ -85,30 +86,25 @@ struct ClaimsPage: VisitorPage {
     }
 
     /// A warning if a recall or a suspension has hit energy of the report since it was made.
-    private func suspension(in report: ClaimReport, _ redemptions: [V1.Redemption]) -> [Phrase] {
-        let faulty: UInt64 = redemptions.flatMap(\.parts).faults.kilowattHours
-        let leftOut: UInt64 = UInt64(clamping: report.leftOut) / WattHours.perDREC
-        let recalled: UInt64 = min(
-            redemptions.flatMap(\.parts).filter(\.isRecalled).kilowattHours,
-            faulty - min(faulty, leftOut))
-        guard recalled == 0 else {
+    private func warnings(about standing: TodaysStanding) -> [Phrase] {
+        guard standing.recalled == 0 else {
             return [
                 Phrase(
                     """
                     This report is out of date: {amount} kWh of it are recalled. Plan it again to \
                     redeem their replacements.
-                    """, ["amount": recalled])
+                    """, ["amount": standing.recalled])
             ]
         }
-        let doubted: UInt64 = min(
-            redemptions.doubtedBySuspensions.kilowattHours, faulty - min(faulty, leftOut))
-        guard doubted > 0 else { return [] }
+        guard standing.doubted > 0 else {
+            return standing.void + standing.questioned > 0 ? [standing.sentence] : []
+        }
         return [
             Phrase(
                 """
                 This report is out of date: a suspension puts {amount} kWh of it in doubt. Make it \
                 again to leave them out, or wait until the suspension is lifted.
-                """, ["amount": doubted])
+                """, ["amount": standing.doubted])
         ]
     }
 

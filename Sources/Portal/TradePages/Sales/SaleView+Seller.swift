@@ -151,7 +151,8 @@ extension SaleView {
     private var escrowStep: Step {
         if model.isDoubted {
             return Step(
-                title: tr("Awaiting the end of a suspension"), body: settlement, isOwn: false)
+                title: tr("On hold because of a suspension or a recall"), body: settlement,
+                isOwn: false)
         }
         guard !deal.account.payable.isEmpty else {
             return Step(title: tr("Deliver the certificates"), body: settlement)

@@ -77,9 +77,13 @@ struct SaleView {
                 title: tr("Awaiting the seller"), body: .paragraph(news) + withdrawal, isOwn: false)
         case .unpaid, .paid:
             guard model.isDoubted else { return escrowStep(cancel) }
-            return Step(title: tr("Awaiting the end of a suspension"), body: cancel, isOwn: false)
+            return Step(
+                title: tr("On hold because of a suspension or a recall"), body: cancel, isOwn: false
+            )
         case .delivered where model.isDoubted:
-            return Step(title: tr("Awaiting the end of a suspension"), body: .empty, isOwn: false)
+            return Step(
+                title: tr("On hold because of a suspension or a recall"), body: .empty, isOwn: false
+            )
         case .delivered:
             if let payment { return Step(title: tr("Pay the invoice"), body: payment + redemption) }
             guard !model.redeemable.isEmpty else { return nil }

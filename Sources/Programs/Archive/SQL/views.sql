@@ -102,11 +102,17 @@ FROM events v JOIN entries e ON e.entry = v.entry WHERE v.kind = 'recallChanged'
 
 -- Deadlines pass without an entry, so the status is as of the last one.
 CREATE OR REPLACE TEMPORARY VIEW recalls AS
-WITH steps AS (
+WITH markings AS (
+    SELECT recall, entry, unix_seconds(time) - unix_seconds(lag(time) OVER (PARTITION BY recall ORDER BY entry)) AS pause
+    FROM recall_steps WHERE step = 'confirm'
+), late AS (
+    -- Marking can continue in a final recall, which stays final.
+    SELECT recall, min(entry) AS first_late FROM markings WHERE pause > 30 * 86400 GROUP BY recall
+), steps AS (
     SELECT recall, max(producer) AS producer, min_by(account, entry) AS opener, max_by(owed_kwh, entry) AS owed_kwh,
-        min(time) AS opened_time, max(CASE step WHEN 'confirm' THEN time END) AS confirmed_time,
-        max(CASE step WHEN 'appeal' THEN time END) AS appealed_time, max(CASE WHEN step IN ('uphold', 'dismiss') THEN step END) AS decision
-    FROM recall_steps GROUP BY recall
+        min(time) AS opened_time, max(CASE WHEN step = 'confirm' AND (first_late IS NULL OR entry < first_late) THEN time END) AS confirmed_time,
+        max(CASE step WHEN 'appeal' THEN time END) AS appealed_time, min(CASE WHEN step IN ('uphold', 'dismiss') THEN step END) AS decision
+    FROM recall_steps LEFT JOIN late USING (recall) GROUP BY recall
 ), judged AS (
     SELECT s.*,
         CASE

@@ -75,6 +75,11 @@ struct AttestorCommand: AsyncParsableCommand {
                 signing.report(receipt, "")
                 return Output.note("once it is carried out, run this again to revoke attestations")
             }
+            for recall in try await signing.client.allIfSupported(.recalls()) ?? []
+            where recall.reviewerBanned == true && [recall.opener, recall.confirmer].contains(id) {
+                Output.note(
+                    "check its recall: drec recall dismiss \(recall.entry.rawValue) ends it")
+            }
             let entries = try await signing.client.all(.verifications(attestor: id))
                 .filter { $0.status != .corrected && $0.standingAttestors.contains(id) }
                 .map(\.entry.rawValue)

@@ -132,7 +132,8 @@ extension Result<ClaimReport, ClaimFailure> {
             The report holds as of block \(report.firstBlock), \(Timestamp(report.asOf)): its \
             proofs hold, and every file was computed again.
             \(report.currency)
-            Not checked: the consumption, the factors, the hosts' waivers, and suspensions.
+            Not checked: the consumption, the factors, the hosts' waivers, suspensions and \
+            later recalls.
             """
         }
     }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Client
 import Intake
 import LedgerSchema
+import Localization
 import Primitives
 import Wire
 import Workflows
@@ -36,6 +37,11 @@ extension DeviceCommand {
             let start = try effective.map { try zone.timestamp($0, "--effective") }
             let action = try await DeviceEditor.revision(
                 of: id, from: start, signing.client, changes.applied)
+            if let warning = try await DeviceEditor.warning(
+                beforeChanging: id, signing.client, { $0 = action.details })
+            {
+                try Question.show("\(warning)", isAnswered: false)
+            }
             try await signing.submit(.updateDevice(action)) { (event: V1.DeviceChanged) in
                 "\(id) changes from \(event.effective)"
             }

@@ -1,7 +1,9 @@
 import ArgumentParser
 import Client
+import Localization
 import Primitives
 import Wire
+import Workflows
 
 extension DeviceCommand {
     struct ReplaceMeter: AsyncParsableCommand {
@@ -35,6 +37,13 @@ extension DeviceCommand {
             action.device = id.rawValue
             if let meter { action.meterHash = try DeviceArguments.meterHash(meter) }
             if let meterKey { action.meterKey = try meterKey.bytes("--meter-key") }
+            let warning: Phrase? = try await DeviceEditor.warning(
+                beforeChanging: id, signing.client
+            ) {
+                $0.meterHash = action.meterHash
+                $0.meterKey = action.meterKey
+            }
+            if let warning { try Question.show("\(warning)", isAnswered: false) }
             try await signing.submit(.handOverMeter(action)) { (event: V1.DeviceChanged) in
                 "\(id) has a new meter from \(event.effective)"
             }

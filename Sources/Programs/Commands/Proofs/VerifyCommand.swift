@@ -36,6 +36,8 @@ struct VerifyCommand: AsyncParsableCommand {
         name: .customLong("min-checkpoint"),
         help: "A checkpoint of the log that was seen earlier.")
     var minimum: String?
+    @Option(help: "A node's public URL, to ask whether the energy is still good today.")
+    var online: String?
     @Flag(help: "Print JSON.") var json = false
 
     func validate() throws {
@@ -52,6 +54,7 @@ struct VerifyCommand: AsyncParsableCommand {
         if FileStatus(path: file + "/log")?.kind == .directory
             || FileStatus(path: file + "/tables") != nil
         {
+            guard online == nil else { throw ValidationError("--online takes a proof or a report") }
             return try verifyArchive(
                 genesis: KeyFile.readFile(genesis, limit: FoundingDocument.byteLimit), demands)
         }
@@ -65,14 +68,28 @@ struct VerifyCommand: AsyncParsableCommand {
         let founding = try KeyFile.readStart(of: genesis, count: FoundingDocument.byteLimit + 1)
         guard !bytes.starts(with: "PK".utf8) else {
             let result = ReportCheck.verify(file, genesis: founding, demands: demands)
-            if json { Output.json(try result.json()) } else { Output.line(result.text) }
+            var today: StandingCheck?
+            if case .success(let report) = result {
+                today = try await StandingCheck(report, at: online, genesis: founding)
+            }
+            if json {
+                Output.json(try today?.added(to: result.json()) ?? result.json())
+            } else {
+                today?.tell()
+                Output.line(result.text)
+            }
             if case .failure = result { throw ExitCode(1) }
             return
         }
         let report = ProofCheck.report(on: bytes, genesis: founding, demands: demands)
+        var today: StandingCheck?
+        if report.holds, let ranges = report.statement?.ranges, !ranges.isEmpty {
+            today = try await StandingCheck(ranges, at: online, genesis: founding)
+        }
         if json {
-            Output.json(report.json)
+            Output.json(today?.added(to: report.json) ?? report.json)
         } else {
+            today?.tell()
             report.tell()
         }
         guard report.holds else { throw ExitCode(1) }

@@ -32,7 +32,7 @@ struct RegistryPapers {
             // Only a thread's first document names the devices.
             var covered: [LogIndex: [DeviceID]] = [:]
             for document in opened {
-                if let ranges = DeviceRanges(document.fields["devices"] ?? "") {
+                if let ranges = document.devices() {
                     covered[document.header.number] = owned.map(\.id).filter { ranges.contains($0) }
                 }
                 guard let ids = covered[document.header.thread], !ids.isEmpty else { continue }

@@ -31,7 +31,9 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
     }
 
     static var described: [DescribedOption] {
-        let fields: [DescribedOption] = procedure.allFields.filter { $0 != .confirmed }.map {
+        let fields: [DescribedOption] = procedure.allFields.filter {
+            ![.confirmed, .settled].contains($0)
+        }.map {
             DescribedOption(
                 name: $0.rawValue,
                 help: help(for: $0),
@@ -62,19 +64,26 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
     var file: [String] = []
     @Flag(
         help: ArgumentHelp(
-            "Do not ask for confirmation.", visibility: Self.asksFirst ? .default : .private))
+            "Do not ask for confirmation.", visibility: Self.mayAsk ? .default : .private))
     var yes: Bool = false
+    @Flag(
+        help: ArgumentHelp(
+            Procedure.replace.help(for: .settled),
+            visibility: Self.procedure == .replace ? .default : .private))
+    var settled: Bool = false
 
-    private static var asksFirst: Bool { procedure.fields.contains(.confirmed) }
+    private static var asksFirst: Bool { [.confirmRecall, .publishInspection].contains(procedure) }
+    private static var mayAsk: Bool { asksFirst || [.approve, .replace].contains(procedure) }
 
     /// The options' values. As in other commands, a key file may stand for its public key.
     private func texts() throws -> [String: String] {
         var texts: [String: String] = given.texts
         let key: String = RequestField.takeoverKey.rawValue
-        if Self.asksFirst { texts[RequestField.confirmed.rawValue] = "yes" }
+        if Self.asksFirst || yes { texts[RequestField.confirmed.rawValue] = "yes" }
         texts[key] = try texts[key].map {
             Array(try PublicKeyArgument(argument: $0).bytes("--takeover-key")).hex
         }
+        if settled { texts[RequestField.settled.rawValue] = "yes" }
         for name in Self.energyFields.map(\.rawValue) {
             texts[name] = try texts[name].map(OptionValue.kilowattHours)
         }
@@ -123,6 +132,12 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
                     if yes, Self.procedure != .publishInspection { Output.note("\(effects)") }
                     try question.ask("\(effects)", mustBeAnswered: true)
                 }
+                if Self.procedure == .replace,
+                    let effects = try await business.consequences(
+                        of: .replace, { texts[$0.rawValue] })
+                {
+                    try Question.show("\(effects)", isAnswered: yes)
+                }
                 let outcome: Business.Outcome = try await business.perform(
                     Self.procedure, { texts[$0.rawValue] }, files: files)
                 let result: StepResult = await business.result(of: Self.procedure, outcome.number)
@@ -132,6 +147,13 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
                 signing.node.answer(result.json, or: "\(outcome.message)\(suffix)")
             }
         } catch let invalid as InvalidRequest {
+            let confirmed: String = RequestField.confirmed.rawValue
+            if let effects = invalid.problems[.confirmed], texts[confirmed] == nil {
+                var question: Question = .init()
+                question.yes = false
+                try question.ask("\(effects)", mustBeAnswered: true)
+                return try await perform(texts.merging([confirmed: "yes"]) { $1 }, files)
+            }
             let lines: [String] = RequestField.allCases.compactMap { field in
                 let option: String = "--\(DescribedOption.word(for: field.rawValue)): "
                 let isOption: Bool = field == .files || Self.procedure.fields.contains(field)

@@ -50,7 +50,11 @@ extension NodeClient {
     package func requireUsable(
         _ ranges: [DRECRange], refusing verdicts: Set<Standing.Verdict> = [.frozen, .doubted]
     ) async throws {
-        let blocked = try await faults(in: ranges).filter { verdicts.contains($0.verdict) }
+        try await refuse(faults(in: ranges).filter { verdicts.contains($0.verdict) })
+    }
+
+    /// Throws unless there are no parts. The refusal names the worst one, and its recall.
+    func refuse(_ blocked: [Standing.Part]) async throws {
         guard let first = blocked.first(where: { $0.verdict == blocked.worst }) else { return }
         let more = blocked.kilowattHours - first.range.count
         let (range, count) = ("\(first.range)", first.range.count)
@@ -68,11 +72,25 @@ extension NodeClient {
                         ["range": range]),
             more > 0 ? Phrase("{energy} kWh more cannot be used.", ["energy": more]) : nil,
             [first].explanation(of: first.verdict),
+            try await recalls(of: [first]).first.map {
+                Phrase("See recall {number}.", ["number": $0.entry.urlText])
+            },
         ]
         throw ClientFailure.refused(Phrase(sentences: sentences.compactMap(\.self)))
     }
 
-    /// The same for the D-RECs of an offer. One that has ended is left for the ledger to refuse.
+    /// The recalls that have marked some of these parts, or may yet; newest first.
+    package func recalls(of parts: [Standing.Part]) async throws -> [V1.Recall] {
+        let ranges: [DRECRange] = parts.filter {
+            $0.isRecalled || $0.notes.contains(.recallProposed)
+        }.map(\.range).merged
+        guard !ranges.isEmpty else { return [] }
+        return try await all(.recalls()).filter {
+            ($0.status == .open || $0.status.isInForce) && !$0.ranges.intersecting(ranges).isEmpty
+        }
+    }
+
+    /// Refuses the faulty D-RECs of an offer. One that has ended is left for the ledger to refuse.
     package func requireUsable(offer entry: UInt64) async throws {
         let offer = try await find(.offer(LogIndex(entry)))
         try await requireUsable(offer?.parts.map(\.range) ?? [])
@@ -80,9 +98,14 @@ extension NodeClient {
 
     /// The parts of some ranges that are frozen, doubted or withdrawn.
     package func faults(in ranges: [DRECRange]) async throws -> [Standing.Part] {
+        try await standing(of: ranges).faults
+    }
+
+    /// Today's standing of the issued parts of some ranges.
+    package func standing(of ranges: [DRECRange]) async throws -> [Standing.Part] {
         var parts: [Standing.Part] = []
         try await forEachHolding(of: ranges) { holding, wanted in
-            for part in holding.parts.faults {
+            for part in holding.parts {
                 parts += wanted.intersecting([part.range]).map {
                     Standing.Part(
                         range: $0, verdict: part.verdict, use: part.use, notes: part.notes)

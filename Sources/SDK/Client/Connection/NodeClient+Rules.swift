@@ -36,6 +36,9 @@ extension NodeClient {
             ? changes.map(\.effective).min() : nil
     }
 
+    /// Whether the rules against producers who resist a recall are in force.
+    package func hasRules10() async throws -> Bool { try await rulesInForce() >= 10 }
+
     /// Whether members can give reasons and vote no.
     package func takesComments() async throws -> Bool {
         try await rulesInForce() >= ActionName.commentOnProposal.firstRules

@@ -124,8 +124,8 @@ extension RefusalCode {
         case .approvalMissing: Phrase("Send the devices’ papers to a reviewer.")
         case .inspectionInvalid: Phrase("Check the inspection’s status and its deadline.")
         case .recallInvalid: Phrase("Check the recall’s status and its deadline.")
-        case .replacementsOwed: Phrase("The recall’s page shows what is owed, and to whom.")
-        case .suspendedRecently: Phrase("Ask another member to suspend it.")
+        case .replacementsOwed: Phrase("The recall’s page says by whom, why and until when.")
+        case .suspendedRecently: Phrase("Ask another member or reviewer.")
         case .quorumAtRisk: Phrase("Add or reinstate a member first.")
         case .partyToDispute: Phrase("The other members decide.")
         }

@@ -44,17 +44,27 @@ extension ReadForecast {
     private struct Pool: Hashable {
         let country: CountryCode
         let year: Int
-        let grade: ProtoGrade
+        /// Nil if a recall pauses the device.
+        let grade: ProtoGrade?
 
         /// A file carries no signatures of meters, so its energy is reviewed at best.
-        init(of device: ResolvedDevice, _ coverage: V1.Coverage?, from start: Timestamp, year: Int)
-        {
-            let isCovered: Bool? = coverage.map {
-                $0.firstDay <= start && device.capacityWatts <= $0.capacityWatts
-            }
+        init(
+            of device: ResolvedDevice, _ record: V1.Device?, in period: Range<Timestamp>, year: Int,
+            hasLocalDays: Bool
+        ) {
             country = device.country
             self.year = year
-            grade = isCovered == true ? .reviewed : .declared
+            var isCovered: Bool = false
+            if let record, let coverage = record.coverage,
+                device.capacityWatts <= coverage.capacityWatts
+            {
+                isCovered = coverage.firstDay <= period.lowerBound
+                if hasLocalDays, let details = record.details {
+                    isCovered = details.isOnOrAfter(
+                        coverage.firstDay, period, registered: record.registered)
+                }
+            }
+            grade = record?.pausedByRecall != nil ? nil : isCovered ? .reviewed : .declared
         }
     }
 
@@ -72,10 +82,11 @@ extension ReadForecast {
         let counters = try await lastCounters(of: owned, owner)
         let projects = try await recorded.client.all(.projects(owner: owner, kind: .default))
         let needsApprovals = try await recorded.client.requiresApprovals()
-        var coverage: [DeviceID: V1.Coverage] = [:]
+        var records: [DeviceID: V1.Device] = [:]
+        var hasLocalDays: Bool = false
         if needsApprovals || projects.contains(where: { $0.grade == .reviewed }) {
-            coverage = try await recorded.client.devices(owned.map(\.device.id))
-                .compactMapValues(\.coverage)
+            records = try await recorded.client.devices(owned.map(\.device.id))
+            hasLocalDays = try await recorded.client.hasRules10()
         }
         for one in owned {
             let rows = one.rows.filter { $0.outcome != .refused }
@@ -91,8 +102,9 @@ extension ReadForecast {
                 if outcome == .accepted {
                     let start = rows[window.index].record.start ?? window.middle
                     let pool = Pool(
-                        of: one.device, coverage[one.device.id], from: start,
-                        year: CivilDay(window.middle).year)
+                        of: one.device, records[one.device.id],
+                        in: start..<max(start, rows[window.index].record.end),
+                        year: CivilDay(window.middle).year, hasLocalDays: hasLocalDays)
                     pools[pool, default: 0] += energy
                 } else {
                     // The node has not checked the size of attested readings yet.
@@ -103,8 +115,8 @@ extension ReadForecast {
         for (id, change) in corrections {
             guard let device = series[id]?.device, device.owner == owner else { continue }
             let pool = Pool(
-                of: device, coverage[device.id], from: change.start,
-                year: CivilDay(change.start).year)
+                of: device, records[device.id], in: change.start..<max(change.start, change.end),
+                year: CivilDay(change.start).year, hasLocalDays: hasLocalDays)
             pools[pool, default: 0] += change.after ?? 0
         }
         guard !pools.isEmpty else { return result }
@@ -118,7 +130,7 @@ extension ReadForecast {
         to result: inout ExpectedIssuance
     ) {
         for (pool, energy) in pools {
-            if pool.grade == .declared, needsApprovals {
+            if pool.grade == nil || pool.grade == .declared && needsApprovals {
                 result.add(waiting: energy)
                 continue
             }

@@ -1,3 +1,4 @@
+import LedgerSchema
 import Primitives
 import Wire
 
@@ -9,7 +10,9 @@ extension DoubleCountingGuard {
         guard !action.refused, action.first <= action.last,
             let range = DRECRange(series: series, eacs: action.first...action.last)
         else { return }
-        try await client.requireUsable([range], refusing: [.doubted])
+        // The ledger would record a number for recalled D-RECs.
+        try await client.refuse(
+            client.faults(in: [range]).filter { $0.verdict == .doubted || $0.isRecalled })
     }
 
     func checkStanding(_ action: ProtoSettleSale) async throws {

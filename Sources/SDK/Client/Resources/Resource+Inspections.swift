@@ -51,12 +51,15 @@ extension NodeClient {
         return sample
     }
 
-    /// The latest inspection for each part of some D-RECs, newest first.
+    /// Each inspector's latest inspection for each part of some D-RECs, newest first.
     package func inspections(covering ranges: [DRECRange]) async throws -> [V1.InspectedEnergy] {
         var parts: [LogIndex: V1.InspectedEnergy] = [:]
         for batch in ranges.merged.batched(upTo: InspectionCoverage.rangeLimit) {
             for var part in try await find(.inspectedEnergy(batch))?.parts ?? [] {
                 part.wattHours += parts[part.inspection.entry]?.wattHours ?? 0
+                if let shared = parts[part.inspection.entry]?.sharedWattHours {
+                    part.sharedWattHours = shared + (part.sharedWattHours ?? 0)
+                }
                 parts[part.inspection.entry] = part
             }
         }

@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 package import LedgerSchema
 package import Primitives
 
@@ -9,6 +9,11 @@ extension Resource<V1.Recall> {
 extension Resource<V1.RecallScope> {
     package static func holders(ofRecall entry: LogIndex) -> Self {
         Self(RecallRecord.list.path(entry, "holders"))
+    }
+
+    package static func replacements(of producer: AccountID, from devices: DeviceRanges?) -> Self {
+        Self("/v1/replacements", ["producer": producer]).adding(
+            devices.map { ["devices": $0.text.replacing(" ", with: "")] } ?? [:])
     }
 
     package static func recallPlan(_ readings: FalseReadings) -> Self {

@@ -36,10 +36,6 @@ package struct SelectedCertificates: Sendable {
     package var vintages: [UInt32] { Set(ranges.map(\.series.vintage)).sorted() }
 }
 
-extension [DRECRange] {
-    package var kilowattHours: UInt64 { reduce(0) { $0 &+ $1.count } }
-}
-
 extension RequestReader {
     /// Ranges take precedence, so that a confirmation signs exactly what its preview showed.
     mutating func selection() -> CertificateSelection? {

@@ -26,7 +26,7 @@ extension ClaimSteps {
             client: client, loader: try await ProofLoader(client),
             lots: holdings.filter { $0.verdict == .available }, tally: ClaimTally(file))
         if standing != nil { planner.tally.record = try expectedRecord(binding: counted) }
-        planner.tally.doubted = counted.doubtedBySuspensions.map(DoubtedRun.init)
+        planner.tally.doubted = counted.unprovenDoubts.map(DoubtedRun.init)
         try await planner.loader.count(counted.flatMap(\.ranges).merged, in: &planner.tally)
         let markets: [ClaimPlan.Market] = try await planner.selectInEachMarket()
         let given: UInt64 = counted.filter { ClaimFile.isContribution($0.purpose) }
@@ -217,9 +217,9 @@ private struct Planner {
 }
 
 extension [V1.Redemption] {
-    /// Their D-RECs that a suspension puts in doubt now, ascending.
-    package var doubtedBySuspensions: [DRECRange] {
-        flatMap(\.parts).filter { $0.verdict == .doubted && $0.isFromSuspendedSource }.map(\.range)
+    /// Their D-RECs that a suspension, a ban or a recall puts in doubt now, ascending.
+    package var unprovenDoubts: [DRECRange] {
+        flatMap(\.parts).filter(\.hasUnprovenDoubt).map(\.range)
             .merged
     }
 }

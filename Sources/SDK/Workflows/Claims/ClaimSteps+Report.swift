@@ -150,7 +150,7 @@ extension ClaimSteps {
         var declared: Declarations = try folder.declarations(
             for: countries, standard: standardFactors)
         declared.projects = try await projects(with: loader.devices)
-        let doubted: [DRECRange] = content.redemptions.doubtedBySuspensions
+        let doubted: [DRECRange] = content.redemptions.unprovenDoubts
         if !doubted.isEmpty { declared.doubted = doubted.map(DoubtedRun.init) }
         try writer.add(ReportFiles.declared, declared.canonicalJSON().canonicalBytes)
         try writer.finish()

@@ -1,6 +1,7 @@
 package import Client
 import Foundation
-import Localization
+import Ledger
+package import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
@@ -28,6 +29,29 @@ package struct DeviceEditor: Sendable {
         (update.device, update.effective) = (id.rawValue, start?.rawValue ?? 0)
         update.details = try change(old)
         return update
+    }
+
+    /// The warning for a change that ends a device's approval; nil if it keeps it.
+    package static func warning(
+        beforeChanging id: DeviceID, _ client: NodeClient,
+        _ change: (inout ProtoDeviceDetails) throws -> Void
+    ) async throws -> Phrase? {
+        guard let device = try await client.find(.device(id)), let coverage = device.coverage,
+            let old = device.details
+        else { return nil }
+        var new: ProtoDeviceDetails = old
+        try change(&new)
+        let hasRules10: Bool = try await client.hasRules10()
+        let losesMeter: Bool =
+            hasRules10 && coverage.meterChecked != nil
+            && (new.meterHash != old.meterHash || new.meterKey != old.meterKey)
+        guard
+            losesMeter || new.capacityWatts > coverage.capacityWatts
+                || new.endsApproval(of: old, hasRules10: hasRules10)
+        else { return nil }
+        return Phrase(
+            "The approval of {id} does not cover this change. A reviewer must approve it again.",
+            ["id": id.description])
     }
 
     package func revise(

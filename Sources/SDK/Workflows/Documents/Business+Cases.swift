@@ -146,8 +146,12 @@ extension Business {
 extension V1.Account {
     /// Whether it is of a reviewing kind and independent of an owner. The ledger also checks bans.
     package func mayReview(_ owner: V1.Account) -> Bool {
+        mayAccuse(owner) && !owner.delegates.contains(id)
+    }
+
+    /// The same for recalls and adverse findings, which an owner cannot prevent by a delegation.
+    package func mayAccuse(_ owner: V1.Account) -> Bool {
         kind.mayReview && status == .active && id != owner.id && owner.sponsor != id
-            && sponsor != owner.id
-            && !owner.delegates.contains(id) && !delegates.contains(owner.id)
+            && sponsor != owner.id && !delegates.contains(owner.id)
     }
 }

@@ -96,8 +96,12 @@ extension Business {
     }
 
     @discardableResult
-    private func independent(of owner: AccountID, _ own: V1.Account) async throws -> AccountID {
-        guard own.mayReview(try await client.get(.account(owner))) else {
+    private func independent(of owner: AccountID, _ own: V1.Account, vouches: Bool = false)
+        async throws -> AccountID
+    {
+        let other: V1.Account = try await client.get(.account(owner))
+        let onlyAccuses: Bool = try await client.hasRules10() && !vouches
+        guard onlyAccuses ? own.mayAccuse(other) : own.mayReview(other) else {
             throw ClientFailure.refused(
                 Phrase(
                     "You are not independent of {id}, so you cannot inspect its devices.",
@@ -147,10 +151,11 @@ extension Business {
         guard trial.frameWattHours > 0 else {
             throw ClientFailure.refused(Phrase("No energy was issued for that period and scope."))
         }
-        let note: PlanNote = try PlanNote(plan)
+        // A portal holds its users' keys anyway, and several of them share the visits.
+        let note: PlanNote = try .init(plan, for: channel == .cli ? signer.keys[0].publicKey : nil)
         var action: ProtoInspect = ProtoInspect()
         action.step = .draw
-        action.commitment = Data(plan.commitment(secret: note.secret).bytes)
+        action.commitment = try Data(plan.commitment(secret: note.secret(signer.keys[0])).bytes)
         action.deadline = deadline
         action.document = try await openCase(note.fields, to: []).rawValue
         return try await submit(.inspect(action))
@@ -179,7 +184,7 @@ extension Business {
             throw ClientFailure.refused(Phrase("The last day for visits has passed."))
         }
         let device: V1.Device = try await client.get(.device(DeviceID(finding.device)))
-        try await independent(of: device.owner, inspector())
+        try await independent(of: device.owner, inspector(), vouches: finding.outcome == .confirmed)
         // A correction without new evidence keeps the old, unless that was erased.
         if let old = inspection.visits.first(where: { $0.drawn.device == device.id })?.finding?
             .document, try await !header(old).withdrawn

@@ -22,6 +22,8 @@ package struct Inspection: Sendable {
     /// Ascending by device.
     package private(set) var visits: [Visit] = []
     private(set) var secret: [UInt8] = []
+    private var otherDraws: UInt64 = 0
+    private var hasRules10: Bool = true
 
     /// Nil if there is no such inspection.
     ///
@@ -32,17 +34,34 @@ package struct Inspection: Sendable {
         let recorded: V1.InspectionVisits = try await client.get(.visits(ofInspection: entry))
         var sample: V1.InspectionSample? = recorded.sample
         plan = found.plan.map(ProtoInspectionPlan.init)
+        otherDraws = found.otherDraws ?? 0
         if sample == nil, let business, business.account == found.inspector {
             let note: PlanNote = try PlanNote(await business.document(found.document))
             plan = note.plan
-            secret = note.secret
+            secret = try note.secret(business.signer.keys[0])
+            hasRules10 = try await client.hasRules10()
+            if hasRules10 { otherDraws = try await Self.otherDraws(than: found, note.plan, client) }
             sample = try await client.sample(
-                of: note.plan, before: entry, seed: Self.seed(of: found, note.secret, client))
+                of: note.plan, before: entry, seed: Self.seed(of: found, secret, client))
         }
         let findings: [DeviceID: V1.InspectionFinding] = Dictionary(
             recorded.findings.map { ($0.device, $0) }, uniquingKeysWith: { $1 })
         frameWattHours = sample?.frameWattHours ?? 0
         visits = sample?.devices.map { Visit(drawn: $0, finding: findings[$0.device]) } ?? []
+    }
+
+    /// The number that the ledger would count at a publication now.
+    private static func otherDraws(
+        than own: V1.Inspection, _ plan: ProtoInspectionPlan, _ client: NodeClient
+    ) async throws -> UInt64 {
+        let count: Int = try await client.all(.inspections(inspector: own.inspector)).count {
+            other in
+            other.entry != own.entry
+                && other.drawn.rawValue + ProtoInspectionPlan.sharedRiskSeconds
+                    >= own.drawn.rawValue
+                && other.plan.map { plan.mayOverlap(ProtoInspectionPlan($0)) } != false
+        }
+        return UInt64(count)
     }
 
     private static func seed(of inspection: V1.Inspection, _ secret: [UInt8], _ client: NodeClient)
@@ -63,9 +82,10 @@ package struct Inspection: Sendable {
             device.device = visit.drawn.device.rawValue
             device.draws = UInt32(clamping: visit.drawn.draws)
             device.wattHours = visit.drawn.wattHours
+            device.frameWattHours = visit.drawn.frameWattHours ?? 0
             return device
         }
-        return sample
+        return hasRules10 ? sample : sample.forOlderRules
     }
 
     /// The result as the findings stand.
@@ -77,7 +97,8 @@ package struct Inspection: Sendable {
             finding.supportedWattHours = found.supportedWattHours
             return finding
         }
-        return InspectionBound(sample, findings).sentence(frameWattHours: frameWattHours)
+        return InspectionBound(sample, findings, of: plan ?? .init(), otherDraws: otherDraws)
+            .sentence(frameWattHours: frameWattHours)
     }
 
     package var unvisited: Int { visits.count { $0.finding == nil } }
@@ -98,20 +119,37 @@ package struct Inspection: Sendable {
 /// The plan and the secret of a draw, in a case that only its inspector can read.
 struct PlanNote {
     let plan: ProtoInspectionPlan
-    let secret: [UInt8]
+    /// The secret, or the salt from which the key derives it.
+    private let random: [UInt8]
+    private let key: PublicKey?
 
-    init(_ plan: ProtoInspectionPlan) throws {
+    /// - Parameter key: hides the secret from the node, whose authority may propose the seed's block.
+    init(_ plan: ProtoInspectionPlan, for key: PublicKey?) throws {
         self.plan = plan
-        secret = try KeyFile.random().seed
+        self.key = key
+        random = try KeyFile.random().seed
+    }
+
+    /// Ed25519 is deterministic, so a key gives the same secret each time.
+    func secret(_ own: any AccountKey) throws -> [UInt8] {
+        guard let key else { return random }
+        guard key == own.publicKey else {
+            throw ClientFailure.refused(
+                Phrase(
+                    "A command drew this sample. Only its key, {key}, can continue it.",
+                    ["key": key.hex]))
+        }
+        return try Digest.sha256(own.signature(.inspectionPlan, random).bytes).bytes
     }
 
     init(_ document: OpenedDocument) throws {
+        key = document.fields["key"].flatMap { PublicKey(hex: $0) }
         guard let bytes = [UInt8](hex: document.fields["plan"] ?? ""),
             let plan = try? ProtoInspectionPlan(serializedBytes: bytes),
-            let secret = Digest(hex: document.fields["secret"] ?? "")
+            let secret = Digest(hex: document.fields[key == nil ? "secret" : "salt"] ?? "")
         else { throw UnreadableDocument(.unavailable) }
         self.plan = plan
-        self.secret = secret.bytes
+        random = secret.bytes
     }
 
     var fields: [String: String] {
@@ -119,8 +157,9 @@ struct PlanNote {
             "This case holds the secret of a draw. If you erase it, the inspection is lost.")
         return [
             "subject": Phrase("Plan of an inspection").localized, "note": note.localized,
-            "plan": Array(plan.canonicalBytes).hex, "secret": secret.hex,
-        ]
+            "plan": Array(plan.canonicalBytes).hex, key == nil ? "secret" : "salt": random.hex,
+            "key": key?.hex,
+        ].compactMapValues(\.self)
     }
 }
 

@@ -21,7 +21,11 @@ package struct ReportInspections: Sendable {
             .subtracting(redemptions.flatMap(\.parts).faults.map(\.range).merged)
         parts = try await client.inspections(covering: ranges)
         let all: UInt64 = ranges.kilowattHours * WattHours.perDREC
-        uninspectedWattHours = all - min(all, parts.reduce(0) { $0 + $1.wattHours })
+        uninspectedWattHours =
+            all
+            - min(
+                all,
+                parts.reduce(0) { $0 + $1.wattHours - min($1.wattHours, $1.sharedWattHours ?? 0) })
     }
 
     /// A paragraph for each inspection, and one about the rest.

@@ -22,9 +22,9 @@ extension Business {
         let producer: V1.Account? = try await input.invalid.attempt(.devices) {
             try await self.producer(of: devices)
         }
-        let name: String? = input.text(.to)
-        let second: AccountID?? = try await input.invalid.attempt(.to) {
-            name == nil ? nil : try await client.account(called: name ?? "")
+        var second: AccountID?
+        if let name = input.text(.to) {
+            second = try await input.invalid.attempt(.to) { try await client.account(called: name) }
         }
         guard let producer, input.invalid.problems.isEmpty else { throw input.invalid }
         try await requireRecaller(of: producer)
@@ -38,7 +38,7 @@ extension Business {
         readings.document = try await unfinishedCase(about: readings, among: earlier)
         if readings.document == nil {
             // The sponsor reads it in order to suspend the devices.
-            let readers: [AccountID?] = [producer.id, producer.sponsor, .initiative, second ?? nil]
+            let readers: [AccountID?] = [producer.id, producer.sponsor, .initiative, second]
             readings.document = try await openCase(
                 Self.caseFields(about: readings, note: note), files: files,
                 to: readers.compactMap(\.self))
@@ -99,7 +99,9 @@ extension Business {
             throw ClientFailure.refused(Phrase("Recalls need rules 9, which are not in force."))
         }
         let own: V1.Account = try await client.get(.account(account))
-        guard own.kind.mayRecall, own.mayReview(producer) else {
+        let isIndependent: Bool =
+            try await client.hasRules10() ? own.mayAccuse(producer) : own.mayReview(producer)
+        guard own.kind.mayRecall, isIndependent else {
             throw ClientFailure.refused(
                 Phrase(
                     """

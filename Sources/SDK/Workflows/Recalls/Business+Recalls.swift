@@ -7,10 +7,10 @@ import Primitives
 import Wire
 
 /// Decisions on recalls. Each takes the step for every recall of the case that still lacks it, so
-/// an interrupted one can be repeated.
+/// an interrupted one can be repeated. The reason goes first, or the repetition would lose it.
 extension Business {
     /// More holders than this are summed up in a confirmation.
-    private static let holdersNamed: Int = 20
+    static let holdersNamed: Int = 20
 
     func recallCase(_ input: inout RequestReader) async throws -> RecallCase {
         let number: LogIndex = try input.subject(.recall)
@@ -81,8 +81,10 @@ extension Business {
         let computed: [DRECRange] = try await client.get(.recallPlan(recall.readings)).ranges
         let others: [DRECRange] = open.flatMap(\.ranges).merged.subtracting(computed)
         // Two recalls can share a pooled D-REC. The ledger skips it once the other has frozen it.
-        let frozen: [DRECRange] = try await client.faults(in: others).filter(\.isRecalled).map(
-            \.range)
+        // Withdrawn ones are owed to nobody, and must not let their owner stop the recall.
+        let frozen: [DRECRange] = try await client.faults(in: others).filter {
+            $0.isRecalled || $0.verdict == .withdrawn
+        }.map(\.range)
         if let wrong = others.subtracting(frozen.merged).first {
             throw ClientFailure.refused(
                 Phrase(
@@ -102,13 +104,12 @@ extension Business {
             throw InvalidRequest([.confirmed: try await consequences(ofConfirming: recall)])
         }
         try await requireConfirmable(recall)
-        let reason: AnyAction? = try await reason(note, about: recall)
+        try await explain(note, about: recall)
         for one in recall.unconfirmed {
             repeat {
                 try await submit(.recall(ProtoRecall(.confirm, of: one)))
             } while try await !client.get(.recall(one.entry)).complete
         }
-        if let reason { try await submit(reason) }
         let owed: UInt64 = try await recallCase(&input).owed
         return Outcome(
             number: recall.number,
@@ -120,21 +121,40 @@ extension Business {
                 ["owed": owed]))
     }
 
-    /// A reply in the recall's case, or a new case if this account cannot write there; nil without
-    /// a note.
-    private func reason(_ note: String, _ files: [DocumentFile] = [], about recall: RecallCase)
-        async throws -> AnyAction?
+    /// Replies in the recall's case, or in a new case if this account cannot write there.
+    private func explain(_ note: String, _ files: [DocumentFile] = [], about recall: RecallCase)
+        async throws
     {
-        guard !note.isEmpty else { return nil }
+        guard !note.isEmpty else { return }
         let first: V1.DocumentHeader = try await header(recall.first.document)
-        if first.author == account || first.readers.contains(account) {
-            return try await reply(["note": note], files, to: first.number)
-        }
         let number: String = recall.number.urlText
-        let subject: Phrase = Phrase("Recall {number}", ["number": number])
-        return try await upload(
-            .case, ["subject": subject.localized, "note": note, "recall": number], files: files,
-            to: [.initiative, recall.first.opener, recall.first.producer])
+        if let latest = try await client.first(.documents(author: account, kind: .case)),
+            latest.number > recall.number,
+            let sent = try await documents.open([latest]).first, sent.fields["note"] == note,
+            latest.thread == first.number || sent.fields["recall"] == number,
+            Set(sent.files.map(\.hash)) == Set(files.map { Digest.sha256($0.bytes) })
+        {
+            // An interrupted run has sent it.
+            return
+        }
+        guard first.author == account || first.readers.contains(account) else {
+            let subject = Phrase("Recall {number}", ["number": number])
+            _ = try await openCase(
+                ["subject": subject.localized, "note": note, "recall": number], files: files,
+                to: [.initiative, recall.first.opener, recall.first.producer])
+            return
+        }
+        try await submit(reply(["note": note], files, to: first.number))
+    }
+
+    /// A second reviewer's objection changes nothing on the ledger.
+    private func disagree(with recall: RecallCase, _ note: String) async throws -> Outcome {
+        guard !note.isEmpty else { throw InvalidRequest([.note: Phrase("Say why you disagree.")]) }
+        try await explain(note, about: recall)
+        return Outcome(
+            number: recall.number,
+            message: Phrase(
+                "Your objection is sent. The recall expires unless another confirms it."))
     }
 
     // MARK: Appeals
@@ -159,9 +179,8 @@ extension Business {
         guard !actions.isEmpty else {
             throw ClientFailure.refused(Phrase("Only the producer or a holder can appeal."))
         }
-        let reason: AnyAction? = try await reason(note, files, about: recall)
+        try await explain(note, files, about: recall)
         for action in actions { try await submit(.recall(action)) }
-        if let reason { try await submit(reason) }
         return Outcome(
             number: recall.number,
             message: Phrase(
@@ -175,13 +194,19 @@ extension Business {
         let recall: RecallCase = try await recallCase(&input)
         let note: String = input.words(.note)
         try input.invalid.check()
+        if step == .dismiss, account != recall.first.opener, recall.pending.status == .open,
+            try await client.get(.account(account)).kind.mayRecall
+        {
+            return try await disagree(with: recall, note)
+        }
         let due: [V1.Recall] = recall.recalls.filter {
-            step == .uphold ? $0.status == .appealed : $0.status == .open || $0.status.isContestable
+            step == .uphold
+                ? $0.status == .appealed
+                : $0.status == .open || $0.status.isContestable || $0.reviewerBanned == true
         }
         guard !due.isEmpty else { throw refusal(of: recall) }
-        let reason: AnyAction? = try await reason(note, about: recall)
+        try await explain(note, about: recall)
         for one in due { try await submit(.recall(ProtoRecall(step, of: one))) }
-        if let reason { try await submit(reason) }
         return Outcome(
             number: recall.number,
             message: step == .uphold

@@ -5,99 +5,132 @@ import Localization
 import Primitives
 import Wire
 
-/// Gives holders a producer's D-RECs for their recalled ones.
+/// Gives holders a producer's D-RECs for their recalled ones, or waives them.
 extension Business {
-    /// An account's D-RECs of one series that one recall has marked, divided where their lots end.
-    private struct Debt {
-        let recall: V1.Recall
-        let holder: AccountID
-        let series: SeriesID
-        let ranges: [DRECRange]
+    /// The part of a plan that this account can sign.
+    private struct Settlement {
+        let number: LogIndex
+        let steps: [ProtoRecall]
+        let owed: UInt64
+        let isWaiver: Bool
+
+        var amount: UInt64 { steps.reduce(0) { $0 + $1.ranges.kilowattHours } }
+
+        var shortage: [Phrase] {
+            guard amount < owed else { return [] }
+            return [
+                Phrase(
+                    """
+                    {amount} kWh are still owed. The holders share the producer’s available \
+                    certificates of the same country, a year as late and a grade as high, apart \
+                    from those of paused devices.
+                    """, ["amount": owed - amount])
+            ]
+        }
     }
 
     func replaceRecalled(_ input: inout RequestReader) async throws -> Outcome {
-        let recall: RecallCase = try await recallCase(&input)
-        let debts: [Debt] = try await debts(of: recall)
-        // Doubted D-RECs would be no replacement, although the ledger would take them.
-        var stock: [DRECRange] = try await Holdings(of: recall.first.producer, client).ranges
-        let pools: [PoolID: V1.Project] = try await client.projects(
-            stock.map(\.series.project) + debts.map(\.series.project))
-        func grade(_ series: SeriesID) -> ProtoGrade { pools[series.project]?.grade ?? .declared }
-        // The weakest D-RECs that fit go first, and the hardest debts choose first.
-        stock.sort {
-            (grade($0.series), $0.series.vintage, $0) < (grade($1.series), $1.series.vintage, $1)
-        }
-        let ordered: [Debt] = debts.sorted {
-            (grade($0.series), $0.series.vintage) > (grade($1.series), $1.series.vintage)
-        }
-        var replaced: UInt64 = 0
-        for debt in ordered {
-            replaced += try await settle(debt, from: &stock) {
-                pools[$0.project]?.country == pools[debt.series.project]?.country
-                    && $0.vintage >= debt.series.vintage && grade($0) >= grade(debt.series)
-            }
-        }
-        let left: UInt64 = debts.reduce(0) { $0 + $1.ranges.kilowattHours } - replaced
-        let shortage: Phrase = Phrase(
-            """
-            {amount} kWh are still owed: the producer has no more available certificates of the \
-            same country, a year as late and a grade as high.
-            """, ["amount": left])
-        guard replaced > 0 else { throw ClientFailure.refused(shortage) }
-        let done: Phrase = Phrase("{amount} kWh are replaced.", ["amount": replaced])
+        let settlement: Settlement = try await settlement(&input)
+        try await WorkProgress.forEach(settlement.steps) { try await submit(.recall($0)) }
+        let amount: UInt64 = settlement.amount
+        let done: Phrase =
+            settlement.isWaiver
+            ? Phrase("{amount} kWh are settled.", ["amount": amount])
+            : Phrase("{amount} kWh are replaced.", ["amount": amount])
         return Outcome(
-            number: recall.number, message: left == 0 ? done : Phrase(sentences: [done, shortage]))
+            number: settlement.number, message: Phrase(sentences: [done] + settlement.shortage))
     }
 
-    /// All debts for the producer, and its own for a holder; never empty.
-    private func debts(of recall: RecallCase) async throws -> [Debt] {
+    /// Names who gets which D-RECs.
+    func consequences(ofReplacing input: inout RequestReader) async throws -> Phrase {
+        let settlement: Settlement = try await settlement(&input)
+        guard !settlement.isWaiver else {
+            return Phrase(
+                "You waive the replacements for {amount} kWh. This cannot be undone.",
+                ["amount": settlement.amount])
+        }
+        let byHolder: [AccountID: [ProtoRecall]] = Dictionary(grouping: settlement.steps) {
+            AccountID($0.holder)
+        }
+        let shown: [AccountID] = Array(byHolder.keys.sorted().prefix(Self.holdersNamed))
+        let names: AccountNames = try await client.names(of: shown)
+        let shares: [Phrase] = shown.map { holder in
+            let ranges: [DRECRange] = byHolder[holder, default: []].flatMap(\.replacements)
+                .compactMap { DRECRange($0) }.merged
+            let texts: [String] =
+                ranges.prefix(3).map(\.description) + (ranges.count > 3 ? ["…"] : [])
+            return Phrase(
+                "{name} gets {amount} kWh: {ranges}.",
+                [
+                    "name": PhraseValue.user(names[holder]), "amount": ranges.kilowattHours,
+                    "ranges": texts.joined(separator: ", "),
+                ])
+        }
+        let total = Phrase(
+            "The producer gives up {amount} kWh in all, even if the recall is dismissed later.",
+            ["amount": settlement.amount])
+        return Phrase(sentences: shares + [total])
+    }
+
+    /// It has at least one step.
+    private func settlement(_ input: inout RequestReader) async throws -> Settlement {
+        let recall: RecallCase = try await recallCase(&input)
         let isProducer: Bool = account == recall.first.producer
-        var debts: [Debt] = []
-        for one in recall.recalls where one.owedKilowattHours > 0 {
-            for holder in try await client.get(.holders(ofRecall: one.entry)).holders
-            where (isProducer ? holder.account != account : holder.account == account) {
-                debts += Dictionary(grouping: holder.ranges, by: \.series).sorted {
-                    $0.key < $1.key
+        let isWaiver: Bool = input.flag(.settled) ?? false
+        let devices: DeviceRanges? = input.devices()
+        if isWaiver, isProducer {
+            input.invalid.problems[.settled] = Phrase("Only a holder can waive what it is owed.")
+        }
+        if isWaiver, try await !client.hasRules10() {
+            input.invalid.problems[.settled] = Phrase(
+                "This needs rules 10, which are not in force.")
+        }
+        if devices != nil, !isProducer {
+            input.invalid.problems[.devices] = Phrase("Only the producer chooses the devices.")
+        }
+        try input.invalid.check()
+        let plan: ReplacementPlan = try await .init(recall, from: devices, client)
+        let debts: [ReplacementPlan.Debt] = try due(among: plan.debts, of: recall)
+        let recalls: Set<UInt64> = .init(debts.map(\.recall.entry.rawValue))
+        var steps: [ProtoRecall] = plan.steps.filter {
+            isProducer || $0.holder == account.rawValue && recalls.contains($0.recall)
+        }
+        if isWaiver {
+            steps = debts.flatMap { debt in
+                Array(debt.ranges).batched(upTo: LedgerLimits.rangesPerAction).map {
+                    debt.step(for: $0, giving: [])
                 }
-                .map { Debt(recall: one, holder: holder.account, series: $0, ranges: $1) }
             }
         }
-        guard !debts.isEmpty else {
-            throw ClientFailure.refused(
-                isProducer
-                    ? Phrase("You owe nothing for this recall.")
-                    : Phrase("This recall owes you nothing."))
+        let settlement: Settlement = .init(
+            number: recall.number, steps: steps, owed: debts.flatMap(\.ranges).kilowattHours,
+            isWaiver: isWaiver)
+        guard !steps.isEmpty else {
+            throw ClientFailure.refused(Phrase(sentences: settlement.shortage))
         }
-        let due: [Debt] = debts.filter { isProducer || $0.recall.status == .final }
+        return settlement
+    }
+
+    /// All debts for the producer, and its own final ones for a holder; never empty.
+    private func due(among debts: [ReplacementPlan.Debt], of recall: RecallCase) throws
+        -> [ReplacementPlan.Debt]
+    {
+        if account == recall.first.producer {
+            guard debts.isEmpty else { return debts }
+            throw ClientFailure.refused(
+                recall.owed > 0
+                    ? Phrase("The rest is in paid sales. Deliver them, and then replace it.")
+                    : Phrase("You owe nothing for this recall."))
+        }
+        let own: [ReplacementPlan.Debt] = debts.filter { $0.holder == account }
+        guard !own.isEmpty else {
+            throw ClientFailure.refused(Phrase("This recall owes you nothing."))
+        }
+        let due: [ReplacementPlan.Debt] = own.filter { $0.recall.status == .final }
         guard !due.isEmpty else {
             throw ClientFailure.refused(
                 Phrase("A holder can take replacements once the recall is final."))
         }
         return due
-    }
-
-    /// - Parameter stock: lots in the order in which they are given; those given are removed.
-    /// - Returns: the kWh that were replaced.
-    private func settle(_ debt: Debt, from stock: inout [DRECRange], fits: (SeriesID) -> Bool)
-        async throws -> UInt64
-    {
-        let limit: Int = LedgerLimits.rangesPerAction
-        var owed: [DRECRange] = debt.ranges
-        var replaced: UInt64 = 0
-        while true {
-            let wanted: [DRECRange] = Array(owed.prefix(limit))
-            let given: [DRECRange] = Array(stock.filter { fits($0.series) }.prefix(limit))
-                .first(kilowattHours: wanted.kilowattHours).sorted()
-            guard !given.isEmpty else { return replaced }
-            let settled: [DRECRange] = wanted.first(kilowattHours: given.kilowattHours)
-            var action: ProtoRecall = ProtoRecall(.replace, of: debt.recall)
-            action.holder = debt.holder.rawValue
-            action.ranges = settled.map { ProtoRange($0) }
-            action.replacements = given.map { ProtoRange($0) }
-            try await submit(.recall(action))
-            replaced += given.kilowattHours
-            owed = owed.subtracting(settled)
-            stock = stock.flatMap { [$0].subtracting(given) }
-        }
     }
 }

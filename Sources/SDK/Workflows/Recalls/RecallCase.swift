@@ -53,7 +53,7 @@ package struct RecallCase: Sendable {
 
     /// The recalls that a reviewer has yet to confirm, or to finish marking.
     package var unconfirmed: [V1.Recall] {
-        recalls.filter { !$0.complete && ($0.status == .open || $0.status.isContestable) }
+        recalls.filter { !$0.complete && ($0.status == .open || $0.status.isInForce) }
     }
 
     package var readings: FalseReadings {
@@ -72,6 +72,8 @@ package struct RecallCase: Sendable {
                     holder.kilowattHours += earlier.kilowattHours
                     holder.redeemedKilowattHours += earlier.redeemedKilowattHours
                     holder.replacedKilowattHours += earlier.replacedKilowattHours
+                    holder.waivedKilowattHours = [holder, earlier].compactMap(\.waivedKilowattHours)
+                        .reduce(0, +)
                     holder.ranges = earlier.ranges + holder.ranges
                 }
                 sums[holder.account] = holder

@@ -27,6 +27,7 @@ extension Business {
         let declined: DeviceRanges? = try await declinedBeside(&input, in: header)
         let note: String = input.words(.note, isRequired: declined != nil)
         try input.invalid.check()
+        if seen == nil, !review.revoke { try await requireSeen(header, &input) }
         let fields: [String: String] = ["note": note, "declined": declined?.text ?? ""]
         let reason: AnyAction? = note.isEmpty ? nil : try await reply(fields, [], to: number)
         let approval: Phrase =
@@ -51,6 +52,17 @@ extension Business {
             sentences.append(Phrase("Declined: {devices}.", ["devices": declined.text]))
         }
         return Outcome(number: number, message: Phrase(sentences: sentences))
+    }
+
+    /// An owner can replace papers under their number, after the reviewer has read them.
+    private func requireSeen(_ papers: V1.DocumentHeader, _ input: inout RequestReader) async throws
+    {
+        guard papers.entry != papers.number, input.flag(.confirmed) != true,
+            let effects = try await consequences(ofApproving: &input)
+        else { return }
+        throw InvalidRequest([
+            .confirmed: Phrase(sentences: [Phrase("The owner has revised these papers."), effects])
+        ])
     }
 
     /// The unapproved devices that an approval of the others declines; nil if there are none.
@@ -128,7 +140,7 @@ extension Business {
             if revokes {
                 try await client.survey.approved(of: header.author, on: header.number)
             } else {
-                DeviceRanges(try await document(header.number).fields["devices"] ?? "")
+                try await document(header.number).devices()
             }
         var devices: [V1.Device] = []
         if let covered {

@@ -38,8 +38,11 @@ package struct ReviewQueue: Sendable {
                 + papers.map(\.document.header.author)
                 + [business.account])
         names = AccountNames(accounts.compactMapValues(\.legalName))
+        let hasRules10: Bool = all.isEmpty ? false : try await client.hasRules10()
         recalls = all.reversed().filter { recall in
-            accounts[business.account].map { recall.awaits($0, among: accounts) } ?? false
+            accounts[business.account].map {
+                recall.awaits($0, among: accounts, hasRules10: hasRules10)
+            } ?? false
         }
     }
 }
@@ -48,12 +51,18 @@ extension RecallCase {
     /// Whether an account can confirm it, or as the initiative must decide on its appeal.
     ///
     /// - Parameter accounts: with its opener and its producer.
-    package func awaits(_ account: V1.Account, among accounts: [AccountID: V1.Account]) -> Bool {
+    package func awaits(
+        _ account: V1.Account, among accounts: [AccountID: V1.Account], hasRules10: Bool
+    ) -> Bool {
         recalls.contains { recall in
             recall.status.awaits(
-                account.id, isWhollyMarked: recall.complete, opener: recall.opener,
+                account.id, isWhollyMarked: recall.complete, finishesFinal: hasRules10,
+                opener: recall.opener,
                 producer: recall.producer
-            ) { account.kind.mayRecall && accounts[$0].map(account.mayReview) == true }
+            ) {
+                account.kind.mayRecall
+                    && accounts[$0].map(hasRules10 ? account.mayAccuse : account.mayReview) == true
+            }
         }
     }
 }

@@ -23,16 +23,28 @@ package struct ScreenedFleet {
         devices.indices.map { devices[$0].finish() }
     }
 
-    package mutating func add(_ name: String, _ details: ProtoDeviceDetails, owner: Int) {
+    /// - Parameter revisions: the latest first.
+    package mutating func add(
+        _ name: String, _ details: ProtoDeviceDetails, owner: Int, revisions: [V1.Device] = []
+    ) {
+        var facts: ScreenedDevice.Facts = Self.facts(details, owner: owner)
+        for (next, revision) in zip(revisions, revisions.dropFirst()).reversed() {
+            guard let stated = revision.details else { continue }
+            facts.earlier.append(
+                (Double(next.effective.rawValue) / 86_400, Self.facts(stated, owner: owner)))
+        }
+        names.append(name)
+        devices.append(DeviceReadings(facts))
+    }
+
+    private static func facts(_ details: ProtoDeviceDetails, owner: Int) -> ScreenedDevice.Facts {
         let watts: UInt64 = details.panelWatts > 0 ? details.panelWatts : details.capacityWatts
-        let facts: ScreenedDevice.Facts = ScreenedDevice.Facts(
+        return ScreenedDevice.Facts(
             position: Position(
                 latitude: Double(details.latitudeE2) / 100,
                 longitude: Double(details.longitudeE2) / 100),
             kilowatts: Double(max(watts, 1)) / 1_000,
             isOnGrid: [.captive, .exportAllowed].contains(details.grid), owner: owner)
-        names.append(name)
-        devices.append(DeviceReadings(facts))
     }
 
     package mutating func add(wattHours: UInt64, in seconds: Range<UInt64>, to index: Int) {
@@ -46,12 +58,14 @@ package struct ScreenedFleet {
         async throws
     {
         try await client.forEach(.devices()) { device in
-            guard var details = device.details, device.readCount > 0 else { return true }
-            details.panelWatts = device.panelWatts ?? 0
-            details.grid = device.gridConnection
+            guard let details = device.details, device.readCount > 0 else { return true }
+            var revisions: [V1.Device] = []
+            if device.effective > device.commissioned {
+                revisions = try await client.all(.revisions(of: device.id))
+            }
             add(
                 device.id.description, details,
-                owner: Int(truncatingIfNeeded: device.owner.rawValue))
+                owner: Int(truncatingIfNeeded: device.owner.rawValue), revisions: revisions)
             ids.append(device.id)
             return true
         }
@@ -64,9 +78,11 @@ package struct ScreenedFleet {
                     "--member must be the member port of a node from 0.7.0 on.")
             }
             for (index, readings) in zip(batch, found) {
-                for row in readings.reversed().map(\.row) {
+                for reading in readings.reversed() {
+                    let row: ReadRow = reading.row
                     let seconds: Range<UInt64> = row.start.rawValue..<row.end.rawValue
-                    add(wattHours: row.energy.rawValue, in: seconds, to: index)
+                    devices[index].add(
+                        wattHours: row.energy.rawValue, in: seconds, entry: reading.entry.rawValue)
                 }
                 progress(index + 1, ids.count)
             }

@@ -1,4 +1,4 @@
-import Client
+package import Client
 package import Ledger
 import LedgerSchema
 import Primitives
@@ -60,21 +60,39 @@ struct UndecidedPapers {
             DocumentThread($0)
         }) {
             let approvals: [Review] = answers(to: thread.first.header).reviews
-            let named: DeviceRanges? = DeviceRanges(thread.first.fields["devices"] ?? "")
+            let named: DeviceRanges? = thread.first.devices()
             let open: DeviceRanges? = named.map { named in
                 approvals.reduce(named.removing(thread.declinedDevices)) { $0.removing($1.devices) }
             }
             let isUntouched: Bool = approvals.isEmpty && thread.documents.count == 1
-            let isPartlyDecided: Bool = open != named && open?.count != 0
-            if isUntouched || isPartlyDecided { papers.append((thread.first, open)) }
+            // A question decides nothing, so the papers stay.
+            if isUntouched || open?.count ?? 0 > 0 {
+                papers.append((thread.first, open))
+            } else if let waiting = try await Self.waiting(after: approvals, business.client) {
+                papers.append((thread.first, waiting))
+            }
         }
         papers.sort { $0.document.header.number < $1.document.header.number }
+    }
+
+    /// The devices of approvals that named no first day, if their earlier energy still waits.
+    private static func waiting(after approvals: [Review], _ client: NodeClient) async throws
+        -> DeviceRanges?
+    {
+        let all: DeviceRanges = .init(Set(approvals.flatMap(\.devices.devices)))
+        let open: DeviceRanges = approvals.filter(\.isFinal).reduce(all) { $0.removing($1.devices) }
+        guard open.count > 0, try await client.survey.sums(of: open).waitingWattHours > 0 else {
+            return nil
+        }
+        return open
     }
 
     private struct Review {
         let entry: LogIndex
         let devices: DeviceRanges
         let isOutdated: Bool
+        /// Whether it names a first day, or revokes.
+        let isFinal: Bool
     }
 
     /// By the number of their papers.
@@ -92,9 +110,20 @@ struct UndecidedPapers {
             reviews[review.document, default: []].append(
                 Review(
                     entry: entry.entry, devices: DeviceRanges(kept: review.devices),
-                    isOutdated: entry.time < start && !review.devices.isEmpty))
+                    isOutdated: entry.time < start && !review.devices.isEmpty,
+                    isFinal: review.firstDay != nil || review.revoke))
         }
         return reviews
+    }
+}
+
+extension OpenedDocument {
+    /// Nil also beyond the form's limit, which another program may have ignored.
+    package func devices(in field: String = "devices") -> DeviceRanges? {
+        guard let named = DeviceRanges(fields[field] ?? ""),
+            named.count <= ProjectPresentation.deviceLimit
+        else { return nil }
+        return named
     }
 }
 
@@ -105,7 +134,7 @@ extension DocumentThread {
             .filter {
                 $0.header.author != first.header.author && $0.header.number > first.header.entry
             }
-            .compactMap { DeviceRanges($0.fields["declined"] ?? "") }
+            .compactMap { $0.devices(in: "declined") }
         return DeviceRanges(Set(declines.flatMap(\.devices)))
     }
 }

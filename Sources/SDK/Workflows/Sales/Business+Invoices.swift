@@ -156,7 +156,11 @@ extension Business {
         let deal: Deal = try await deal(&input, as: \.seller)
         try requireOwnDocuments(in: deal)
         guard input.text(.deposit) == nil else { return try await deposit(deal, &input, files) }
-        if let doubt = try await doubt(about: deal) { throw ClientFailure.refused(doubt) }
+        let faults: Set<Standing.Verdict> =
+            deal.sale?.status.isOpen == true ? [.frozen, .doubted] : [.doubted]
+        if let doubt = try await doubt(about: deal, refusing: faults) {
+            throw ClientFailure.refused(doubt)
+        }
         guard let terms = draft(for: deal, try await deliveries(of: deal)) else {
             throw ClientFailure.refused(Phrase("There is nothing to invoice now."))
         }
@@ -260,10 +264,28 @@ extension Business {
     private func certificateWarnings(about deal: Deal) async throws -> SaleWarnings {
         guard let sale = deal.sale else { return SaleWarnings() }
         guard sale.status.isOpen else { return try await warnings(aboutDelivered: deal) }
-        if let doubt = try await doubt(about: deal) {
+        let parts: [Standing.Part] = try await client.standing(of: sale.ranges)
+        let recalls: [V1.Recall] = try await client.recalls(of: parts)
+        if !parts.faults.isEmpty,
+            let doubt = try await doubt(about: deal, refusing: [.frozen, .doubted])
+        {
+            if sale.status == .paid, parts.faults.allSatisfy(\.isRecalled),
+                recalls.allSatisfy({ $0.producer == deal.seller }), try await client.hasRules10()
+            {
+                let advice = Phrase(
+                    "The sale is paid, so the seller must deliver it and then replace these.")
+                return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])])
+            }
             let advice: Phrase = Phrase(
                 "The sale cannot be delivered now. The buyer should not pay, and may cancel it.")
             return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])], stopsSale: true)
+        }
+        if let open = recalls.first {
+            return SaleWarnings(sentences: [
+                Phrase(
+                    "A reviewer holds energy of this sale to be false. Await the end of recall {number}.",
+                    ["number": open.entry.urlText])
+            ])
         }
         guard let terms = deal.terms else { return SaleWarnings() }
         let found: Allocation = try await allocate(terms, of: deal.seller, in: sale.entry)

@@ -151,6 +151,12 @@ extension Business {
         let recalls: [V1.Recall] =
             try await client.allIfSupported(.recalls(producer: account)) ?? []
         let owed: UInt64 = recalls.reduce(0) { $0 + $1.owedKilowattHours }
+        if owed == 0, let end = recalls.compactMap(\.restrictsUntil).max() {
+            throw ClientFailure.refused(
+                FailureReason(
+                    .replacementsOwed,
+                    Phrase("Unless it is confirmed, this ends {time} (UTC).", ["time": end])))
+        }
         guard owed > 0 else { return }
         throw ClientFailure.refused(
             FailureReason(

@@ -37,6 +37,7 @@ struct AccountPage: Sendable {
         ]
         let status: [HTML] = [
             try await renderer.feed.names.suspension(of: record),
+            try await BadNews(gateway: gateway).recalls(of: id.rawValue, &renderer.feed.names),
             try await renderer.feed.names.pendingRecovery(of: record),
             try await renderer.feed.names.verification(of: record), try await projects(of: id),
         ]

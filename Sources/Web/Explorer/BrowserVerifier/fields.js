@@ -568,6 +568,7 @@ export const MESSAGES = {
   },
   InspectionChanged: {
     1: ["inspection", "u64"], 2: ["step", "enum"], 3: ["nextBlock", "bytes"],
+    4: ["otherDraws", "u64"],
   },
   ProposalChanged: {
     1: ["proposal", "u64"], 2: ["status", "enum"], 3: ["approvals", "u32"], 4: ["quorum", "u32"],
@@ -575,6 +576,7 @@ export const MESSAGES = {
   },
   SampledDevice: {
     1: ["device", "u64"], 2: ["draws", "u32"], 3: ["wattHours", "u64"],
+    4: ["frameWattHours", "u64"],
   },
   SeriesIssue: {
     1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["offset", "u64"], 4: ["length", "u64"],

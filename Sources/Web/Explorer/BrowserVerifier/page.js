@@ -8,6 +8,7 @@ import {
 } from "./page-parts.js";
 import { checkReport } from "./report-check.js";
 import { reportDetails, reportVerdict } from "./report-parts.js";
+import { todaysStanding } from "./today.js";
 import { evidenceLines, verdictOf, verifiedTables } from "./verified-parts.js";
 import { tr } from "./words.js";
 
@@ -20,6 +21,7 @@ let latest = 0;
 /** Tells how it stands, to screen readers too. */
 function tell(tone, ...parts) {
   const state = byId("state");
+  byId("today").replaceChildren();
   state.className = tone;
   state.replaceChildren(...parts);
 }
@@ -162,10 +164,13 @@ async function check() {
     say(tr("Checking …"));
     const start = performance.now();
     const { archive, bytes } = chosen.proof;
+    const genesisBytes = chosen.genesis.bytes;
     const report = archive ? await checkWithProgress(archive, demands, number)
-      : await checkProof(bytes, chosen.genesis.bytes, demands);
+      : await checkProof(bytes, genesisBytes, demands);
     const milliseconds = performance.now() - start;
     const sources = facts(await sourceFacts(milliseconds, demands));
+    const today = !report.holds ? []
+      : await todaysStanding(report, hex((await readGenesis(genesisBytes)).network), isSaved);
     // What was chosen meanwhile has a report of its own.
     if (number !== latest) return;
     if (archive) {
@@ -174,6 +179,7 @@ async function check() {
     } else {
       showProof(report, sources);
     }
+    byId("today").replaceChildren(...today);
     result.append(element("details", {}, element("summary", {}, tr("The report as JSON")),
       element("pre", { id: "report", tabindex: "0" }, JSON.stringify(report, null, 1))));
     result.setAttribute("data-milliseconds", milliseconds.toFixed(1));
@@ -327,7 +333,7 @@ function listen() {
 /** Who comes from a certificate sees what became of it first, and the form below. */
 function putAnswerFirst(id) {
   const form = document.querySelector(".inputs");
-  form.before(byId("state"), byId("result"));
+  form.before(byId("today"), byId("state"), byId("result"));
   byId("about").hidden = true;
   byId("back").replaceChildren(
     element("a", { href: `/search?q=${encodeURIComponent(id)}` }, tr("Back to {id}", { id })));

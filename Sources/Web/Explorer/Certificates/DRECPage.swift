@@ -31,6 +31,8 @@ struct DRECPage: Sendable {
         let presented = try await evidence.project()
         let heading: HTML? = heading(of: record, presented)
         let life = try await Timeline([record], recalls: recalls(of: record)).list(names: &names)
+        let findings: HTML = try await BadNews(gateway: gateway).findings(
+            about: record.devices, &names)
         let inspection: HTML = try await InspectionCard(
             coverage: gateway.inspections(covering: [range]), record: record
         ).html(&names)
@@ -41,6 +43,7 @@ struct DRECPage: Sendable {
                 \(label(of: record, project, showsID: heading != nil))\
                 \(HTML.suspensions(record.standing.parts))<p class="lead">\(origin)</p>
                 \(verdict.html(checking: range.description))\(truncation(of: record))\
+                \(findings)\
                 \(evidence.ladder)\
                 \(HTML.split(try await evidence.vouchers(&names), aside: inspection))\
                 <div class="grid">
@@ -182,7 +185,9 @@ struct DRECPage: Sendable {
             let reason: HTML =
                 parts.faults.contains(where: \.isFromSuspendedSource)
                 ? tr("Its device or producer is suspended.")
-                : tr("An attestor was banned, or the energy was counted before.")
+                : parts.contains(where: \.hasUnprovenDoubt)
+                    ? tr("A recall names it, or its reviewer is banned.")
+                    : tr("An attestor was banned, or the energy was counted before.")
             return .sentences([.badge(parts), reason])
         case .redeemed, .retired, .requested, .offered, .available: break
         }

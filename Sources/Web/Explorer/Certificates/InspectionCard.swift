@@ -4,16 +4,28 @@ import Markup
 import Primitives
 import Wire
 
-/// The latest inspection that covers energy of some D-RECs, or that there is none.
+/// Each inspector's latest inspection that covers energy of some D-RECs, or that there is none.
 struct InspectionCard {
     let coverage: InspectionCoverage
     let record: ProvenanceRecord
 
     func html(_ names: inout AccountNames) async throws -> HTML {
-        let title: HTML = tr("Latest inspection")
-        guard let part = coverage.parts.first, let bound = part.inspection.bound else {
+        guard !coverage.parts.isEmpty else {
             return .card(title, .paragraph(tr("No inspection covers this energy.")))
         }
+        var inspectors: Set<UInt64> = []
+        var cards: HTML = .empty
+        for part in coverage.parts where inspectors.insert(part.inspection.value.inspector).inserted
+        { cards += try await card(part, &names) }
+        return cards
+    }
+
+    private var title: HTML { tr("Latest inspection") }
+
+    private func card(_ part: InspectionCoverage.Part, _ names: inout AccountNames) async throws
+        -> HTML
+    {
+        guard let bound = part.inspection.bound else { return .empty }
         let inspection: InspectionRecord = part.inspection
         let result: HTML = tr(
             "<b>At most {bound} % is overstated.</b>", ["bound": bound.atMostPercent])

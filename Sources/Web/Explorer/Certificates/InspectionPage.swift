@@ -36,6 +36,9 @@ struct InspectionPage: Sendable {
     }
 
     private func state(of record: InspectionRecord) -> HTML {
+        if record.isVoid {
+            return tr("It does not count, because its inspector is banned or suspended.")
+        }
         guard let bound = record.bound else {
             return record.status == .open
                 ? tr("Its plan and its sample are secret until it is published.")

@@ -15,6 +15,16 @@ struct StandingBanner {
     init(_ record: ProvenanceRecord, names: inout AccountNames) async throws {
         let parts = record.standing.parts
         let worst = parts.worst
+        if !worst.isFault, let named = parts.noted.first(where: { $0.note == .recallProposed }) {
+            icon = .warning
+            tone = "waiting"
+            answer = tr(
+                "A reviewer holds {amount} kWh to be false.", ["amount": named.kilowattHours])
+            more = tr(
+                "They are frozen if a second reviewer confirms <a>the recall</a>.", link: "/recalls"
+            )
+            return
+        }
         (icon, tone) = Self.look(of: worst)
         guard parts.amounts.count == 1 else {
             answer = HTML(parts.sentence(about: worst))
@@ -95,7 +105,7 @@ struct StandingBanner {
         }
         let replacements: [HTML] = Set(lots.compactMap(\.replacedBy)).sorted().prefix(3).map {
             tr(
-                "The holder got replacements in <a>entry {number}</a>.",
+                "They were replaced or settled in <a>entry {number}</a>.",
                 ["number": String($0.rawValue)], link: "/entries/\($0.rawValue)")
         }
         return (recalls + replacements).map { " " + $0 }.joined(by: .empty)

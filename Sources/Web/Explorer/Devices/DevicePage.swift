@@ -52,7 +52,7 @@ struct DevicePage: Sendable {
                 <div class="plots">\(HTML.section(tr("Generation by month"), monthly))
                 \(days(months, reads, of: id))</div>
                 <div class="grid"><section class="w7"><h2>\(tr("About this device"))</h2>
-                \(about(details, owner: owner))
+                \(about(details, owner: owner))\(unreviewed(record, revisions))
                 <details><summary>\(tr("Hashes, codes and proof"))</summary>
                 \(facts(record))\
                 \(HTML.download("/v1/devices/\(id)/revisions", tr("All its revisions as CSV")))\
@@ -77,14 +77,39 @@ struct DevicePage: Sendable {
         }
         let waiting: WaitingEnergy? = WaitingEnergy(
             record.oversight.waitingWattHours,
-            coverage: record.oversight.coverage.map { (Timestamp($0.firstDay), $0.watts) })
+            coverage: record.oversight.coverage.map { (Timestamp($0.firstDay), $0.watts) },
+            isPaused: record.oversight.pausedBy > 0)
         let parts: [HTML] = [
+            try await badNews(about: record, &names),
             try await names.suspension(of: record),
             try await names.suspension(of: gateway.account(AccountID(record.value.owner))),
-            project ?? .empty, try await names.review(record.oversight.review),
+            project ?? .empty,
+            record.oversight.pausedBy > 0
+                ? .empty : try await names.review(record.oversight.review),
             waiting.map { .paragraph(HTML($0.sentence)) } ?? .empty,
         ]
         return "\(parts)"
+    }
+
+    /// With those of its predecessor, so that a sale hides nothing.
+    private func badNews(about record: DeviceRecord, _ names: inout AccountNames) async throws
+        -> HTML
+    {
+        let news: BadNews = .init(gateway: gateway)
+        var devices: [DeviceRecord] = [record]
+        if record.value.predecessor > 0,
+            let earlier = try await gateway.device(DeviceID(record.value.predecessor))
+        {
+            devices.append(earlier)
+        }
+        var html: HTML = .empty
+        for device in devices {
+            html += try await news.recalls(of: device.value.owner, naming: device.id, &names)
+        }
+        html += try await news.findings(about: devices.map(\.id), &names)
+        guard record.oversight.pausedBy > 0 else { return html }
+        return html
+            + .paragraph(tr("The recall pauses this device, so it gets no new certificates."))
     }
 
     private func generation(of record: DeviceRecord, owner: HTML, isComplete: Bool) -> HTML {
@@ -181,6 +206,25 @@ struct DevicePage: Sendable {
             sentences.append(tr("The device was sold to {buyer}.", ["buyer": buyer]))
         }
         return .sentences(sentences)
+    }
+
+    /// Names the details that were blank when the device was approved.
+    private func unreviewed(_ record: DeviceRecord, _ revisions: [DeviceRecord]) -> HTML {
+        guard let review = record.oversight.review,
+            let seen = revisions.first(where: { $0.value.entry < review.entry })?.value.details
+        else { return .empty }
+        let now: ProtoDeviceDetails = record.value.details
+        let details: [(name: HTML, isNew: Bool)] = [
+            (tr("Device type"), now.kind != seen.kind),
+            (tr("Off-taker"), now.offTaker != seen.offTaker), (tr("Grid"), now.grid != seen.grid),
+            (tr("Panels’ peak power"), now.panelWatts != seen.panelWatts),
+            (tr("Its readings come from"), now.source != seen.source),
+        ]
+        let names: [HTML] = details.filter(\.isNew).map(\.name)
+        return names.isEmpty
+            ? .empty
+            : .note(
+                tr("Stated later, and not reviewed: {names}.", ["names": HTML.enumeration(names)]))
     }
 
     private func about(_ details: ProtoDeviceDetails, owner: HTML) -> HTML {

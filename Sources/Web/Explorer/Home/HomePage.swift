@@ -23,12 +23,14 @@ struct HomePage: Sendable {
             ListQuery<TransactionRecord>(), behind: nil, limit: 16
         ).items.filter(ActivityFeed.isNews).prefix(4)
         var renderer = ListRenderer(gateway)
-        let used = redemptions.lazy.flatMap(\.value.ranges).compactMap { DRECRange($0) }.first
+        let used = (redemptions.flatMap(\.parts) + lots.flatMap(\.standing.parts)).first {
+            !$0.verdict.isFault
+        }
         let notice = status.notice
         return Page(
             title: Phrase("Where solar energy came from"),
             body: """
-                \(hero(used ?? lots.first?.range))\
+                \(hero(used?.range))\
                 <div class="wrap">
                 \(numbers(totals, statistics))\
                 \(notice.isEmpty ? .empty : "<div class=\"card\">\(notice)</div>\n")\

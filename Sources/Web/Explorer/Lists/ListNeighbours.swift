@@ -11,6 +11,7 @@ enum ListNeighbours {
         [RedemptionRecord.self, RetirementRecord.self, ReservationRecord.self],
         [DeviceRecord.self, PoolRecord.self, ReviewRecord.self, AttestedSubmission.self],
         [AccountRecord.self, AttestorRecord.self], [TransactionRecord.self],
+        [RecallRecord.self, InspectionRecord.self],
     ]
 
     /// Links to the others; nothing for a list that stands alone.

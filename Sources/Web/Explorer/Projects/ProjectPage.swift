@@ -86,34 +86,11 @@ struct ProjectPage: Sendable {
             "{count} device is suspended. Its certificates are not for sale here.",
             plural: "{count} devices are suspended. Their certificates are not for sale here.",
             count: count)
-        return try await names.suspension(of: listing.seller) + recall(of: listing)
+        return try await names.suspension(of: listing.seller) + listing.recallNotice
             + (count > 0
                 ? .notice(
                     "\(devices) \(DeviceRanges(listing.devices.suspended.sorted()).text)", .bad)
                 : .empty)
-    }
-
-    /// The latest recall in force that names one of its devices.
-    private func recall(of listing: MarketListing) async throws -> HTML {
-        var query: ListQuery<RecallRecord> = ListQuery()
-        query[.recallProducer] = .number(listing.seller.id.rawValue)
-        var position: UInt64?
-        repeat {
-            let page: ListPage<RecallRecord, UInt64> = try await gateway.list(
-                query, behind: position, limit: 200)
-            let found: RecallRecord? = page.items.first {
-                $0.status.isInForce
-                    && DeviceRanges(kept: $0.value.terms.devices).overlaps(listing.devices.all)
-            }
-            if let found {
-                let text: HTML = tr(
-                    "Reviewers have <a>recalled</a> certificates of this project as false.",
-                    link: "/recalls/\(found.entry.rawValue)")
-                return .notice(text, .bad)
-            }
-            position = page.next
-        } while position != nil
-        return .empty
     }
 
     private func header(_ listing: MarketListing, _ page: MarketListing.Page) -> HTML {

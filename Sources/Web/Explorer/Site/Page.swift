@@ -155,6 +155,7 @@ struct Page: Sendable {
             ["devices", "find", "projects", "reviews", "verifications"]
         ),
         (Phrase("Participants"), "/accounts", ["accounts", "attestors"]),
+        (Phrase("Recalls"), "/recalls", ["recalls", "inspections"]),
         (
             Phrase("Ledger"), "/network",
             ["network", "transactions", "entries", "blocks", "numbers"]

@@ -35,6 +35,19 @@ extension MarketListing {
         return .row("\(badges)")
     }
 
+    package var recallNotice: HTML {
+        guard let recall else { return .empty }
+        let path: String = "/recalls/\(recall.entry.rawValue)"
+        guard recall.status.isInForce else {
+            return .notice(
+                tr("A reviewer proposes to <a>recall</a> energy of this project.", link: path),
+                .waiting)
+        }
+        return .notice(
+            tr("Reviewers have <a>recalled</a> certificates of this project as false.", link: path),
+            .bad)
+    }
+
     package var priceTag: HTML {
         let text: HTML =
             price.map { "<b>\(HTML(value: $0.phraseValue))</b>\(HTML.small(tr("per MWh")))" }
@@ -100,7 +113,7 @@ extension MarketListing {
         return """
             <article class="listing" id="p\(number.rawValue)">\(cover(isSmall: true))
             <div><h2>\(title)</h2><small>\(facts) · \(sellerName)</small></div>
-            \(badges)\(HTML.prose(excerpt))\(HTML.row("\(goals)"))
+            \(badges)\(recallNotice)\(HTML.prose(excerpt))\(HTML.row("\(goals)"))
             \(HTML.small(notes.joined(by: " · ")))\(footer)</article>
 
             """

@@ -19,6 +19,7 @@ extension V1 {
         package let takeoverKey: PublicKey?
         package var review: Approval?
         package var suspension: Suspension?
+        package var approvedWatts: UInt64?
         package var recovery: Recovery?
     }
 

@@ -18,6 +18,8 @@ extension V1 {
         package let frameWattHours: UInt64?
         package let estimatePpm: UInt64?
         package let atMostPpm: UInt64?
+        package var otherDraws: UInt64?
+        package var void: Bool?
 
         package var bound: InspectionBound? {
             guard let estimatePpm, let atMostPpm else { return nil }
@@ -45,6 +47,7 @@ extension V1 {
         package let device: DeviceID
         package let draws: Int
         package let wattHours: UInt64
+        package var frameWattHours: UInt64?
     }
 
     /// The result of a visit.
@@ -70,6 +73,7 @@ extension V1 {
     package struct InspectedEnergy: Response {
         package let inspection: Inspection
         package var wattHours: UInt64
+        package var sharedWattHours: UInt64?
     }
 
     /// A step of an inspection.
@@ -90,5 +94,6 @@ extension V1 {
         package let inspection: LogIndex
         package let step: ProtoInspectionStep
         package let nextBlock: Digest?
+        package var otherDraws: UInt64?
     }
 }

@@ -15,6 +15,7 @@ extension V1 {
         package let offTakers: [ProtoOffTaker]
         package let kinds: [ProtoDeviceKind]
         package let availableKilowattHours: UInt64
+        package var recall: LogIndex?
         package let forward: Bool
         package let minimumKilowattHours: UInt64
         package let currency: String

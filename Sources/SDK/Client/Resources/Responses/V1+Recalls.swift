@@ -21,6 +21,8 @@ extension V1 {
         package let deadline: Timestamp?
         package let owedKilowattHours: UInt64
         package let replacedKilowattHours: UInt64
+        package var restrictsUntil: Timestamp?
+        package var reviewerBanned: Bool?
     }
 
     /// The D-RECs of a recall, by their holders.
@@ -35,6 +37,7 @@ extension V1 {
         package var kilowattHours: UInt64
         package var redeemedKilowattHours: UInt64
         package var replacedKilowattHours: UInt64
+        package var waivedKilowattHours: UInt64?
         /// Those that are not replaced, divided where their lots end.
         package var ranges: [DRECRange]
     }

@@ -11,7 +11,7 @@ extension PublicRoutes {
             as: InspectionRecord.visitFields, called: "inspection", by: .entry
         ) { try await gateway.item($0.rawValue) }
         table.read(
-            "/v1/inspected-energy", "The latest inspection for each part of the D-RECs `ranges`.",
+            "/v1/inspected-energy", "Each inspector's latest inspection of the D-RECs `ranges`.",
             as: InspectionCoverage.fields, taking: ["ranges"]
         ) { asked in
             let texts: [Substring] = (asked.parameter("ranges") ?? "").split(separator: ",")

@@ -12,6 +12,16 @@ extension PublicRoutes {
             as: RecallScope.fields, called: "recall", by: .entry
         ) { try await gateway.scope(ofRecall: $0) }
         table.read(
+            "/v1/replacements", "The D-RECs that `producer` can give for recalled ones.",
+            as: RecallScope.fields, taking: ["producer", "devices"]
+        ) { asked in
+            guard let producer = try asked.value("producer", .account) else {
+                throw Problem.badParameter("producer", wanted: "an account, such as A17")
+            }
+            return try await gateway.replacements(
+                of: producer, from: asked.parameter("devices") == nil ? nil : asked.devices())
+        }
+        table.read(
             "/v1/recall-plan", "The D-RECs that a recall of the readings of `devices` must name.",
             as: RecallScope.fields, taking: ["devices", "start", "end", "document"]
         ) { asked in

@@ -1,0 +1,69 @@
+import Claims
+import Client
+import Ledger
+import LedgerSchema
+import Localization
+import Primitives
+import Workflows
+
+/// Today's standing of a verified file, for `drec verify`. Without a node it is unknown.
+struct StandingCheck {
+    private var standing: TodaysStanding?
+    private var recalls: [LogIndex] = []
+
+    init(_ ranges: [DRECRange], at url: String?, genesis: [UInt8]) async throws {
+        guard let client = try await Self.client(url, genesis) else { return }
+        let parts: [Standing.Part] = try await client.standing(of: ranges)
+        guard parts.kilowattHours == ranges.kilowattHours else {
+            throw ClientFailure.failed("--online: this node does not have all of these D-RECs yet")
+        }
+        standing = TodaysStanding(parts)
+        recalls = try await client.recalls(of: parts).map(\.entry)
+    }
+
+    init(_ report: ClaimReport, at url: String?, genesis: [UInt8]) async throws {
+        guard let client = try await Self.client(url, genesis) else { return }
+        var redemptions: [V1.Redemption] = []
+        for one in report.redemptions {
+            redemptions.append(try await client.get(.redemption(LogIndex(one.entry))))
+        }
+        standing = TodaysStanding(report, redemptions)
+        guard standing?.verdict != .valid else { return }
+        recalls = try await client.recalls(of: redemptions.flatMap(\.parts)).map(\.entry)
+    }
+
+    private static func client(_ url: String?, _ genesis: [UInt8]) async throws -> NodeClient? {
+        guard let url else { return nil }
+        let client: NodeClient = Output.client(publicURL: url, memberURL: "")
+        let status: V1.Status = try await client.get(.status)
+        guard try status.network.hash == GenesisDocument(parsing: genesis).hash else {
+            throw ClientFailure.failed("--online: this node belongs to another network")
+        }
+        guard status.ready else {
+            throw ClientFailure.failed("--online: this node may be behind; ask another")
+        }
+        return client
+    }
+
+    func tell() {
+        guard let standing else {
+            return Output.note(
+                "Offline, later recalls and suspensions are unknown: --online URL asks a node.")
+        }
+        let numbers: String = recalls.map { " See recall \($0.rawValue)." }.joined()
+        Output.line("\(standing.sentence).\(numbers) This is the node's word, not a proof.\n")
+    }
+
+    func added(to result: CanonicalJSON) -> CanonicalJSON {
+        guard let standing, var members = result.object else { return result }
+        members["today"] = [
+            "standing": .string(standing.verdict.rawValue),
+            "kilowattHours": .unsigned(standing.total),
+            "recalledKilowattHours": .unsigned(standing.recalled),
+            "faultyKilowattHours": .unsigned(standing.faulty),
+            "restated": .boolean(standing.isRestated),
+            "recalls": .array(recalls.map { .unsigned($0.rawValue) }),
+        ]
+        return .object(members)
+    }
+}

@@ -1,0 +1,91 @@
+// Asks the page's own node whether the energy of a proof or a report is still good.
+import { element, energyOf } from "./page-parts.js";
+import { tr } from "./words.js";
+
+/** @typedef {{kilowattHours: number, standing: string, notes: string[]}} TodaysPart */
+
+/** @type {(path: string) => Promise<any>} */
+async function askNode(path) {
+  const answer = await fetch(path, { credentials: "omit", cache: "no-cache" });
+  if (!answer.ok) throw new Error(path, { cause: answer.status });
+  return answer.json();
+}
+
+/**
+ * A node refuses a range with too many lots, which is then halved.
+ * @type {(range: string) => Promise<TodaysPart[]>}
+ */
+async function todaysParts(range) {
+  try {
+    return (await askNode(`/v1/drecs/${range}`)).standingParts;
+  } catch (error) {
+    if (error.cause !== 400 || energyOf(range) < 2) throw error;
+    const [, series, first, last] = /^(.*-)(\d+)\.\.(\d+)$/.exec(range);
+    const middle = (BigInt(first) + BigInt(last)) / 2n;
+    return [...await todaysParts(`${series}${first}..${middle}`),
+      ...await todaysParts(`${series}${middle + 1n}..${last}`)];
+  }
+}
+
+/**
+ * The verdict and its headline, as `drec verify --online` finds them.
+ * @type {(parts: TodaysPart[], leftOut: number, isRestated: boolean) => string[]}
+ */
+function todaysVerdict(parts, leftOut, isRestated) {
+  /** @type {(test: (part: TodaysPart) => boolean) => number} */
+  const counted = (test) => parts.filter(test)
+    .reduce((all, part) => all + Number(part.kilowattHours), 0) - leftOut;
+  const total = counted(() => true);
+  let amount = counted(({ notes }) => notes.includes("recalled") || notes.includes("recallOpen"));
+  if (amount > 0) {
+    return ["outOfDate",
+      tr("Out of date: {amount} of its {total} kWh are recalled", { amount, total })];
+  }
+  amount = counted(({ standing }) => ["frozen", "withdrawn"].includes(standing));
+  if (amount > 0) {
+    return ["outOfDate",
+      tr("Out of date: {amount} of its {total} kWh are frozen or withdrawn", { amount, total })];
+  }
+  if (isRestated) return ["outOfDate", tr("Out of date: a newer report has replaced it")];
+  amount = counted(({ standing, notes }) =>
+    ["frozen", "withdrawn", "doubted"].includes(standing) || notes.includes("recallProposed"));
+  return amount > 0 ? ["doubted", tr("In doubt: {amount} of its {total} kWh", { amount, total })]
+    : ["valid", tr("Valid today: all {total} kWh", { total })];
+}
+
+/** @type {(result: any, network: string) => Promise<string[]>} */
+async function askForVerdict({ statement, report }, network) {
+  const status = await askNode("/v1/status");
+  if (status.network.hash !== network || !status.ready) throw new Error("this node cannot tell");
+  const parts = [];
+  let isRestated = false;
+  for (const { range } of statement?.standingParts ?? []) parts.push(await todaysParts(range));
+  for (const { entry } of report?.redemptions ?? []) {
+    const redemption = await askNode(`/v1/redemptions/${entry}`);
+    parts.push(redemption.standingParts);
+    isRestated ||= (redemption.restatements ?? []).some(({ claim }) => claim === report.claim);
+  }
+  return todaysVerdict(parts.flat(), Math.floor((report?.leftOut ?? 0) / 1000), isRestated);
+}
+
+/**
+ * The box above a verified file's result; none if the file has no energy.
+ * @type {(result: any, network: string, isOffline: boolean) => Promise<Element[]>}
+ */
+export async function todaysStanding(result, network, isOffline) {
+  if (!result.report && !result.statement?.standingParts?.length) return [];
+  const unknown = ["unknown", tr("Today’s standing is unknown")];
+  const [verdict, headline] = isOffline ? unknown
+    : await askForVerdict(result, network).catch(() => unknown);
+  const advice = {
+    valid: tr("Nothing is recalled or in doubt. This is this site’s answer, not a proof."),
+    doubted: tr("Wait for the outcome before you rely on this energy."),
+    outOfDate: result.report ? tr("Do not accept its figures. Ask for a renewed report.")
+      : tr("Do not buy or count this energy."),
+    unknown: tr("A file cannot show later recalls or suspensions. Check it on a member’s site."),
+  }[verdict];
+  const list = ["doubted", "outOfDate"].includes(verdict)
+    ? [" ", element("a", { href: "/recalls" }, tr("Recalls"))] : [];
+  return [element("div", { "data-standing": verdict },
+    element("h2", {}, headline), element("p", {}, advice, ...list))];
+}

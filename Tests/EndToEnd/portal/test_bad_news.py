@@ -1,0 +1,191 @@
+"""After a recall, a suspension or a ban, nothing calls the energy good, and a buyer can repair its report."""
+
+import datetime
+import json
+import re
+
+from harness.page_text import words
+from harness.portal_browser import PortalWalk
+from harness.portal_client import PASSWORD, Client
+from harness.processes import poll
+from harness.running_network import REFUSED, USAGE
+
+TODAY = datetime.datetime.now(datetime.UTC).date()
+#: The first of two months that lie in one year, and within a production network's history.
+START = (TODAY - datetime.timedelta(100 if TODAY.month > 4 else 220)).replace(day=1)
+NEXT = (START + datetime.timedelta(31)).replace(day=1)
+
+
+class BadNewsTests(PortalWalk):
+    trial_because = None
+
+    def setUp(self):
+        self.first, self.opener = self.register("auditor")
+        self.second, self.confirmer = self.register("auditor")
+
+    def get(self, path):
+        return json.loads(self.network.get(path)[1])
+
+    def number(self, *arguments):
+        return str(self.json(*arguments)["number"])
+
+    def papers(self, reviewer, *more):
+        return self.number("document", "send", "--to", reviewer, "--subject", "Plants", "--note", "Invoices",
+                           "--devices", f"{self.ghost},{self.real}", *more, *self.owner)
+
+    def report(self, name, start):
+        row = f"{name},{start}T00:00+03:00,{start + datetime.timedelta(28)}T00:00+03:00,1500000"
+        self.drec("readings", "submit", self.write("month.csv", f"device,start,end,wh\n{row}\n"), *self.owner)
+
+    def sell(self):
+        """A new buyer gets 1,000 of an invented plant's 1,500 kWh. Its producer also has 1,500 real ones."""
+        self.producer, self.owner = self.register("developer")
+        self.holder, self.buys = self.register("buyer")
+        self.ghost, self.real = (self.device(self.owner, name) for name in ("GHOST", "REAL"))
+        self.drec("review", "approve", self.papers(self.first), "--from", str(START), *self.opener)
+        self.report("GHOST", START)
+        self.drec("transfer", "1000kWh", "--to", self.holder, *self.owner)
+        self.report("REAL", START)
+        self.sold = self.get(f"/v1/lots?owner={self.holder}")["items"][0]["range"]
+        self.proof = self.write("early.json", self.network.get(f"/v1/drecs/{self.sold}/proof")[1].decode())
+
+    def open_recall(self):
+        return self.number("recall", "open", self.ghost, "--note", "Invented", "--to", self.second, *self.opener)
+
+    def today(self, file):
+        url = f"http://127.0.0.1:{self.network.public}"
+        return self.json("verify", file, "--genesis", self.path("net/genesis.json"), "--online", url)["today"]
+
+    def assert_bad_everywhere(self, standing):
+        """Follows the links from the D-RECs' page, and reads each page together with its JSON."""
+        series = self.sold.split("-")[0]
+        self.drec("transfer", self.sold, "--to", "A3", *self.buys, code=REFUSED)
+        self.assertNotEqual(self.today(self.proof)["standing"], "valid")
+        waiting = [f"/drecs/{self.sold}", f"/lots?owner={self.holder}", "/", "/lots", "/recalls"]
+        seen = set(waiting)
+        verdicts = []
+
+        def note(item):
+            if item.get("range") == self.sold and "standing" in item:
+                verdicts.append(item["standing"])
+            return item
+
+        while waiting:
+            path = waiting.pop()
+            text = self.network.get(path)[1].decode(errors="replace")
+            if text.startswith("{"):
+                json.loads(text, object_hook=note)
+            elif series in text:
+                for item in re.findall(r"<li[ >].*?</li>|<div class=\"answer.*?</div>", text, re.S):
+                    self.assertFalse(self.sold in item and re.search(r"(badge|answer) good", item), path)
+                links = set(re.findall(r'href="(/(?!manual|style|share|verify|v1/log)[^"#&]*)"', text)) - seen
+                waiting += [link for link in links if not re.search("lang=|csv|proof", link)]
+                seen |= links
+        self.assertGreaterEqual(len(verdicts), 3)
+        self.assertEqual(set(verdicts), {standing})
+
+    def test_a_suspension_and_a_recall_show_everywhere(self):
+        self.sell()
+        self.assertEqual(self.today(self.proof)["standing"], "valid")
+        self.drec("device", "suspend", self.ghost, "--reason", "falseData", "--note", "Odd", *self.initiative)
+        self.assert_bad_everywhere("doubted")
+        self.drec("device", "reinstate", self.ghost, *self.initiative)
+        recall = self.open_recall()
+        self.assertEqual(self.today(self.proof)["standing"], "doubted")
+        self.drec("recall", "dismiss", recall, "--note", "Unproven", *self.confirmer)
+        self.drec("recall", "confirm", recall, "--yes", *self.confirmer)
+        self.assert_bad_everywhere("frozen")
+        for path in ("/recalls", f"/devices/{self.ghost}", f"/accounts/{self.producer}"):
+            self.assertIn(f'href="/recalls/{recall}"', self.network.get(path)[1].decode())
+        self.assertEqual(self.get(f"/v1/devices/{self.ghost}")["pausedByRecall"], int(recall))
+
+    def test_a_ban_doubts_approved_days_until_another_reviewer_approves_them(self):
+        self.sell()
+        self.report("GHOST", NEXT)
+        owner = self.joined("olga", self.owner)
+        self.drec("attestor", "ban", self.first, "--yes", *self.initiative)
+        self.assert_bad_everywhere("doubted")
+        poll("the owner is notified", lambda: "2 devices" in words(owner.ask("GET", "/my/notifications")[2]))
+        papers = self.papers(self.second)
+        everything = self.sold.replace("..1000", "..4500")
+        for day, doubted in ((NEXT, 3_000), (START, 0)):
+            self.drec("review", "approve", papers, "--from", str(day), *self.confirmer)
+            parts = self.get(f"/v1/drecs/{everything}")["standingParts"]
+            self.assertEqual(sum(part["kilowattHours"] for part in parts if part["standing"] == "doubted"), doubted)
+
+    def joined(self, login, signs):
+        person = Client(self.port)
+        person.join(self.invite(login, signs), login)
+        return person
+
+    def test_revised_papers_need_a_confirmation(self):
+        self.sell()
+        papers = self.papers(self.second)
+        self.drec("device", "update", self.ghost, "--capacity-kw", "200", *self.owner)
+        self.papers(self.second, "--replaces", papers)
+        self.drec("review", "approve", papers, *self.confirmer, code=USAGE, says="220 kW")
+        self.drec("review", "approve", papers, "--yes", *self.confirmer)
+        self.assertEqual(self.get(f"/v1/devices/{self.ghost}")["coverage"]["capacityWatts"], 200_000)
+
+    def test_a_paid_sale_is_delivered_with_its_marks_and_its_proof_holds(self):
+        self.sell()
+        page = self.number("project", "publish", "--name", "Ghost", "--devices", self.ghost, "--price", "20",
+                           "--currency", "EUR", "--consent", "yes", *self.owner)
+        sale = self.number("sale", "request", "--project", page, "--quantity", "300", "--billing", "Acme", *self.buys)
+        self.drec("sale", "accept", sale, "--invoice-number", "1", "--address", "Kisumu", "--bank", "KCB", *self.owner)
+        self.drec("sale", "paid", sale, *self.buys)
+        recall = self.open_recall()
+        self.drec("recall", "confirm", recall, "--yes", *self.confirmer)
+        self.assertEqual(self.get(f"/v1/pages/{page}")["recall"], int(recall))
+        self.drec("recall", "replace", recall, *self.owner)
+        self.assertEqual(self.get(f"/v1/recalls/{recall}")["owedKilowattHours"], 300)
+        self.drec("sale", "deliver", sale, *self.owner)
+        self.drec("recall", "replace", recall, *self.owner)
+        self.assertEqual(self.get(f"/v1/recalls/{recall}")["replacedKilowattHours"], 1_300)
+        proof = self.network.get(f"/v1/drecs/{self.sold.replace('..1000', '..3000')}/proof")[1].decode()
+        self.assertTrue(json.loads(proof)["format"].endswith("9"))
+        self.assertEqual(self.today(self.write("late.json", proof))["recalledKilowattHours"], 1_500)
+
+    def redeem_and_download(self, page, name):
+        page.click("main button:has-text('Redeem 1,000 kWh')")
+        page.click("button:has-text('Yes, redeem')")
+        with page.expect_download() as download:
+            page.click("a:has-text('Auditor’s pack')")
+        download.value.save_as(self.path(name))
+        return self.path(name)
+
+    def test_four_clicks_lead_from_the_notice_to_a_renewed_report(self):
+        for mark, page in self.small_and_large():
+            self.sell()
+            page.goto(self.invite(f"bea{mark}", self.buys))
+            self.fill(page, login=f"bea{mark}", password=PASSWORD)
+            page.click("text=Begin")
+            portal = page.url.split("/my")[0]
+            page.goto(f"{portal}/my/reports")
+            use = self.write("use.csv", f"site,country,start,end,kWh\nShop,KEN,{START},{NEXT},1250\n")
+            page.set_input_files("[name=consumption]", use)
+            page.evaluate("document.querySelectorAll('main details').forEach(one => one.open = true)")
+            days = {"from": str(START - datetime.timedelta(1)), "through": str(NEXT)}
+            self.fill(page, **days)
+            page.click("main form button.primary")
+            old = self.redeem_and_download(page, "old.zip")
+            recall = self.open_recall()
+            self.drec("recall", "confirm", recall, "--yes", *self.confirmer)
+            page.goto(f"{portal}/my/recalls/{recall}")
+            self.look(page)
+            self.drec("recall", "appeal", recall, "--note", "Honest", *self.owner)
+            self.drec("recall", "uphold", recall, *self.initiative)
+            self.assertEqual(self.today(old)["recalledKilowattHours"], 1_000)
+
+            link = page.locator(f"main a[href$='/my/recalls/{recall}']")
+            poll("the notice arrives", lambda: page.goto(f"{portal}/my/notifications") and link.count())
+            link.first.click()
+            self.look(page)
+            page.click(".turn button")
+            new = self.redeem_and_download(page, "new.zip")
+            self.assertEqual((self.today(new)["standing"], self.today(new)["kilowattHours"]), ("valid", 1_000))
+        for file, standing in ((old, "outOfDate"), (new, "valid"), (self.proof, "outOfDate")):
+            page.goto(f"{portal}/verify")
+            page.set_input_files("#proof", file)
+            self.assertEqual(page.get_attribute("#today > div", "data-standing"), standing)
+            self.look(page)

@@ -1,0 +1,37 @@
+import Ledger
+import Mutations
+import Testing
+
+@Suite("An adversary who signs any action")
+struct AdversaryTests {
+    @Test("It neither stops a recall nor gains by resisting")
+    func resisted() throws {
+        let start = try AdversaryStory(rules: 10)
+        var accepted: Set<ActionName> = []
+        for seed in TestTier.seeds(60, quick: 30, large: 2_000) {
+            var story = start
+            try story.play(seed: seed)
+            #expect(story.faults == [], "seed \(seed)")
+            accepted.formUnion(story.accepted)
+        }
+        #expect(
+            accepted.isSuperset(of: [
+                .recall, .settleSale, .submitReads, .changeDelegation, .updateDevice, .trade,
+            ]), "\(accepted)")
+    }
+
+    @Test("Under rules 9 it does both")
+    func olderRules() throws {
+        let start = try AdversaryStory(rules: 9)
+        var missing: Set<AdversaryStory.Fault> = [
+            .recallStopped, .stockLost, .readingsWithdrawn, .deviceLost, .inventedEnergyIssued,
+            .debtWrong,
+        ]
+        for seed in UInt64(1)...200 where !missing.isEmpty {
+            var story = start
+            try story.play(seed: seed)
+            missing.subtract(story.faults)
+        }
+        #expect(missing == [])
+    }
+}
