@@ -67,6 +67,13 @@ class TimeZoneTests(RunningNetwork):
         self.submit(text, "--kind", "history", *LOCAL, "--replace")
         self.assertEqual(self.recorded(), [("2025-06-01T08:00:00Z", 7412), ("2025-06-01T09:00:00Z", 8135)])
 
+    def test_a_replacement_that_stopped_before_its_last_row_can_be_finished(self):
+        self.submit(daylight(1), *UTC)
+        true = sum(energy for _, energy in self.recorded())
+        self.submit("".join(daylight(1).splitlines(True)[:-1]), *LOCAL, "--replace")
+        self.submit(daylight(1), *LOCAL, "--replace")
+        self.assertEqual(sum(energy for _, energy in self.recorded()), true)
+
     def test_a_later_file_may_begin_with_the_last_value_before_a_wrap(self):
         self.counters(1, [9_990_000, 9_993_000], 0)
         self.counters(3, [9_998_000, 2_000, 6_000, 12_000], REFUSED)

@@ -83,7 +83,10 @@ extension ReadImport {
         continuing shift: Int?
     ) -> Replacement? {
         let windows: [Intake.ReadRecord] = Self.windows(of: rows, device)
-        let found: ShiftedRows = .init(windows, among: reads, continuing: shift)
+        let isLong: Bool = plan.replaces && (shift != nil || rows.count > 3)
+        let found: ShiftedRows = .init(
+            windows, among: reads, continuing: shift == 0 ? nil : shift, finishesMove: isLong)
+        if isLong { shifts[rows[0].externalID] = 0 }
         guard !found.pairs.isEmpty else {
             return ShiftedCurve(windows, among: reads, solarOffset: device.solarOffset).map {
                 Replacement(records: $0.records, old: $0.reads)

@@ -33,7 +33,11 @@ struct ShiftedRows {
     /// - Parameters:
     ///   - rows: energy, ascending.
     ///   - continuing: the shift of the row before these.
-    init(_ rows: [Intake.ReadRecord], among reads: [RecordedReads.Read], continuing: Int?) {
+    ///   - finishesMove: whether they end a longer file that replaces readings.
+    init(
+        _ rows: [Intake.ReadRecord], among reads: [RecordedReads.Read], continuing: Int?,
+        finishesMove: Bool = false
+    ) {
         self.rows = rows
         self.reads = reads.filter { $0.row.energy != .zero }.sorted { $0.row.end < $1.row.end }
         ending = Dictionary(reads.map { (Int($0.row.end.rawValue), $0) }) { $1 }
@@ -48,6 +52,7 @@ struct ShiftedRows {
                 for index in run where shifts[index] == nil { shifts[index] = shift }
             }
         }
+        if shifts.isEmpty, finishesMove { shifts = restOfMove() }
         guard let first = shifts.min(by: { $0.key < $1.key }) else { return }
         // A row between the runs may have been revised, but then its reading is of the same entry.
         let entries: Set<LogIndex> = .init(shifts.compactMap { twin(of: $0, at: $1)?.entry })
@@ -149,6 +154,21 @@ struct ShiftedRows {
         let opens: Bool = run.first == lit.first || twins.first == reads.first?.row.end
         let closes: Bool = run.last == lit.last || twins.last == reads.last?.row.end
         return bits >= (opens && closes ? Self.bitsOfWhole : Self.bitsOfPart)
+    }
+
+    /// An interrupted replacement can leave too few rows to show their shift. Their readings are
+    /// then older than the one before them, which has moved.
+    private func restOfMove() -> [Int: Int] {
+        let new: [Int] = lit.filter { !isEqual($0, at: 0) }
+        guard (1...2).contains(new.count), new.last == lit.last,
+            let moved = reads.last(where: { $0.row.end < rows[new[0]].end })?.entry
+        else { return [:] }
+        let shift: Int? = stride(from: 900, through: Self.widestZone, by: 900).first { shift in
+            new.allSatisfy {
+                isEqual($0, at: shift) && twin(of: $0, at: shift).map { $0.entry < moved } == true
+            }
+        }
+        return new.reduce(into: [:]) { $0[$1] = shift }
     }
 
     /// Two values suffice if they have many digits, and came by themselves the first time too.
