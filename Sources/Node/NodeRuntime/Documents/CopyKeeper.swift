@@ -149,15 +149,18 @@ actor CopyKeeper {
                 < Digest.sha256(record.commitment.bytes + $1.bytes).hex
         }
         let accounts: [PublicKey: UInt64] = try await vault.seatHolders()
-        for (index, first) in ranked.enumerated() {
-            guard
-                let second = (ranked[index...] + ranked).first(where: {
+        var pairs: [[PublicKey]] = []
+        // A half on another node of this member would be lost with it, so that is the last resort.
+        let own: UInt64? = accounts.first { $0.key.words == vault.node }?.value
+        for candidates in [ranked.filter { accounts[$0] != own }, ranked] {
+            for (index, first) in candidates.enumerated() {
+                let second: PublicKey? = (candidates[index...] + candidates).first {
                     areApart(first, $0, accounts)
-                })
-            else { continue }
-            let pair: [PublicKey] = [first, second]
-            if try await send(document, record, to: pair) { return pair }
+                }
+                if let second, !pairs.contains([first, second]) { pairs.append([first, second]) }
+            }
         }
+        for pair in pairs where try await send(document, record, to: pair) { return pair }
         return nil
     }
 
