@@ -47,6 +47,7 @@ struct RestoreCommand: AsyncParsableCommand {
                 isLedgerComplete: manifest.authorities > 1
             ).write(to: PortalFiles.folder(to))
         }
+        try MemberSetup.giveToOwnerOfParent(to)
         for problem in manifest.problems ?? [] { Output.note("drec: in this backup, \(problem)") }
         say(
             manifest,

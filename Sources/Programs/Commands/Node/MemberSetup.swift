@@ -149,9 +149,11 @@ struct MemberSetup {
     }
 
     /// Only root can write into the directories of both services, which could not use its files.
-    private static func giveToOwnerOfParent(_ directory: String) throws {
+    static func giveToOwnerOfParent(_ directory: String) throws {
         var parent: stat = .init()
-        guard geteuid() == 0, stat(directory + "/..", &parent) == 0 else { return }
+        guard geteuid() == 0, stat(directory + "/..", &parent) == 0, parent.st_uid != 0 else {
+            return
+        }
         for name in try FileManager.default.subpathsOfDirectory(atPath: directory) + ["."] {
             guard lchown("\(directory)/\(name)", parent.st_uid, parent.st_gid) == 0 else {
                 throw ClientFailure.failed("cannot change the owner of \(directory)/\(name)")
