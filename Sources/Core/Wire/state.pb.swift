@@ -717,6 +717,12 @@ package nonisolated struct ProtoBaselineValue: Sendable {
   /// log index of the approval that last ended a pause
   package var resumed: UInt64 = 0
 
+  /// log index of the entry that last set former_reviewer
+  package var formerSince: UInt64 = 0
+
+  /// the one who could not end that pause
+  package var excludedReviewer: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2426,7 +2432,7 @@ nonisolated extension ProtoDeviceMonthValue: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BaselineValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0\u{3}former_reviewer\0\u{1}resumed\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0\u{3}former_reviewer\0\u{1}resumed\0\u{3}former_since\0\u{3}excluded_reviewer\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2442,6 +2448,8 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.waitingWattHours) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.formerReviewer) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.resumed) }()
+      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.formerSince) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.excludedReviewer) }()
       default: break
       }
     }
@@ -2476,6 +2484,12 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.resumed != 0 {
       try visitor.visitSingularUInt64Field(value: self.resumed, fieldNumber: 8)
     }
+    if self.formerSince != 0 {
+      try visitor.visitSingularUInt64Field(value: self.formerSince, fieldNumber: 9)
+    }
+    if self.excludedReviewer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.excludedReviewer, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2488,6 +2502,8 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.waitingWattHours != rhs.waitingWattHours {return false}
     if lhs.formerReviewer != rhs.formerReviewer {return false}
     if lhs.resumed != rhs.resumed {return false}
+    if lhs.formerSince != rhs.formerSince {return false}
+    if lhs.excludedReviewer != rhs.excludedReviewer {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -67,7 +67,7 @@ struct Fraudster {
         case .submit:
             return try [
                 Submission(action: .submitReads(.init()), signers: ["mirage"], reads: [row(view)]),
-                document(.evidence, by: "mirage", to: "inspector", view),
+                document(.evidence, by: "mirage", to: approver, view),
             ]
         case .approve:
             reading = entries[0]
@@ -116,6 +116,9 @@ struct Fraudster {
             energy: WattHours(Self.drecsPerRound * WattHours.perDREC), kind: .history)
     }
 
+    /// After each recall, the other auditor must approve the device.
+    private var approver: String { round.isMultiple(of: 2) ? "inspector" : "witness" }
+
     private var commitment: Data { Data(Digest.sha256(Array("papers \(round)".utf8)).bytes) }
 
     private func document(
@@ -137,7 +140,7 @@ struct Fraudster {
             action.commitment = commitment
             action.firstDay = Self.firstDay
         }
-        return Submission(action: .reviewDocument(action), signers: ["inspector"])
+        return Submission(action: .reviewDocument(action), signers: [approver])
     }
 
     private func mint(by name: String, isValid: Bool, _ view: Governor.View) throws -> Submission {

@@ -143,7 +143,7 @@ class BadNewsTests(PortalWalk):
         self.drec("recall", "replace", recall, *self.owner)
         self.assertEqual(self.get(f"/v1/recalls/{recall}")["replacedKilowattHours"], 1_300)
         proof = self.network.get(f"/v1/drecs/{self.sold.replace('..1000', '..3000')}/proof")[1].decode()
-        self.assertTrue(json.loads(proof)["format"].endswith("9"))
+        self.assertEqual(json.loads(proof)["mediaType"], "application/vnd.drec.proof.v9+json")
         self.assertEqual(self.today(self.write("late.json", proof))["recalledKilowattHours"], 1_500)
 
     def redeem_and_download(self, page, name):

@@ -37,13 +37,16 @@ extension LedgerOracle {
             for range in sale.value.openSale.ranges {
                 let id = SeriesID(project: PoolID(range.project), vintage: range.vintage)
                 escrowed[id, default: 0] += range.last - range.first + 1
-                let lot =
-                    all(.lot, ProtoLotValue.self) {
-                        $0.series == id && $0.word2 <= range.first
-                    }.last?.value ?? .init()
+                // A recall's marks can divide them.
+                let lots = all(.lot, ProtoLotValue.self) {
+                    $0.series == id && $0.word2 <= range.last
+                }.map(\.value).filter { $0.last >= range.first }
                 expect(
-                    lot.entry == sale.key && lot.last >= range.last && lot.status == .listed
-                        && lot.owner == sale.value.account, "sale \(sale.key) lacks its lots")
+                    lots.last?.last ?? 0 >= range.last
+                        && lots.allSatisfy {
+                            $0.entry == sale.key && $0.status == .listed
+                                && $0.owner == sale.value.account
+                        }, "sale \(sale.key) lacks its lots")
             }
         }
     }

@@ -97,13 +97,13 @@ struct ApprovalTests {
         try ledger.seal()
     }
 
-    @Test("An approval ends with a new place, kind or source, and outlasts other changes")
+    @Test("An approval ends with any changed fact, and outlasts a smaller capacity")
     func revisions() throws {
         let table: [((inout ProtoDeviceDetails) -> Void, isCovered: Bool)] = [
             ({ $0.latitudeE2 += 1 }, false), ({ $0.longitudeE2 += 1 }, false),
             ({ $0.kind = .miniGrid }, false), ({ $0.source = .manual }, false),
             ({ $0.capacityWatts += 1 }, false), ({ $0.capacityWatts -= 1 }, true),
-            ({ $0.offTaker = .school }, true),
+            ({ $0.offTaker = .school }, false),
         ]
         for (number, (change, isCovered)) in table.enumerated() {
             var ledger = ledger
@@ -217,7 +217,7 @@ struct ApprovalTests {
         try ledger.revise(4) { $0.meterKey = publicKey("another meter") }
         let later = try ledger.nextHour(of: 4, 3_000)
         try ledger.submit([later])
-        #expect(try ledger.issued() == [.reviewed: 19_000, .signed: 20_000])
+        #expect(try ledger.issued() == [.declared: 3_000, .reviewed: 16_000, .signed: 20_000])
         try ledger.seal()
     }
 

@@ -56,6 +56,23 @@ struct ResistedRecallTests {
         try ledger.approve(1...1, by: .metering)
         try ledger.mint(later)
         #expect(try ledger.issued() == [.declared: 300_000, .reviewed: 1_000])
+        expectRefused(.reviewerNotIndependent) { try ledger.approve(1...1) }
+    }
+
+    @Test("An expired recall does not excuse the reviewer who approved during it")
+    mutating func secondRecall() throws {
+        try ledger.approve(1...1)
+        try ledger.recall(named, confirming: false)
+        try ledger.approve(1...1, by: .metering)
+        try ledger.advance(31 * secondsPerDay)
+        try ledger.recall([serials(201, 300)])
+        var sale = ProtoCloseDevice()
+        sale.device = 1
+        sale.buyer = 4
+        try ledger.expect(.replacementsOwed, .closeDevice(sale), by: .developer)
+        expectRefused(.reviewerNotIndependent) { try ledger.approve(1...1, by: .metering) }
+        try ledger.approve(1...1)
+        try ledger.expect(nil, .closeDevice(sale), by: .developer)
     }
 
     @Test("A paid sale is owed once, whenever it was paid", arguments: [true, false])

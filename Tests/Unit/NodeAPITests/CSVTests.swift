@@ -83,7 +83,9 @@ struct CSVTests {
                 "countsFrom", "predecessor", "buyer", "successor", "correctedRows", "localDays",
                 "review", "suspension", "recovery", "boundClaim", "restatements", "rate",
                 "coverage", "waitingWattHours", "waitingRows", "laterMints", "openToOthers",
-                "grade", "recall", "replacedBy", "panelWatts", "comments",
+                "grade", "recall", "replacedBy", "panelWatts", "comments", "approvedWatts",
+                "pausedByRecall", "formerReviewer", "restrictsUntil", "reviewerBanned", "dismissed",
+                "otherDraws", "void",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }

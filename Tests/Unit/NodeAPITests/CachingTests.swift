@@ -69,6 +69,7 @@ import Verifier
         table["/v1/proposals/{id}"] = ("/v1/proposals/3", forAMoment)
         table["/v1/inspected-energy"] = ("/v1/inspected-energy?ranges=DREC101-2021-1", forAMoment)
         table["/v1/suspended-devices"] = ("/v1/suspended-devices?devices=D1", forAMoment)
+        table["/v1/replacements"] = ("/v1/replacements?producer=A2", forAMoment)
         table["/v1/recall-plan"] = ("/v1/recall-plan?devices=D1", forAMoment)
         table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
         for (kind, id) in [

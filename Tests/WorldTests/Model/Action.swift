@@ -38,6 +38,7 @@ enum Action: CaseIterable, Sendable {
     /// The actions that should be refused, and that a tour tries only once.
     static let forbidden: [Action] = [
         .misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow, .confirmAlone, .bypassMeter,
+        .flee,
     ]
 
     /// The actions that some sequence must get accepted, or the tests would prove nothing of them.

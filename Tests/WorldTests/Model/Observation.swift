@@ -74,8 +74,10 @@ struct Observation {
         verdicts.filter { $0.notes.contains(note) }.map(\.range).merged
     }
 
-    func owes(_ account: String) -> Bool {
-        recalls.contains { $0.producer == account && $0.owedKilowattHours > 0 }
+    func isRestricted(_ account: String) -> Bool {
+        recalls.contains {
+            $0.producer == account && ($0.owedKilowattHours > 0 || $0.restrictsUntil != nil)
+        }
     }
 
     func isAttested(_ reading: Reading) -> Bool {

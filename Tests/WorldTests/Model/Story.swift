@@ -104,11 +104,10 @@ struct Story: Sendable {
             actions: [
                 .approveDevice, .submit, .openShellAccount, .openShellAccount, .inventPlant,
                 .bribeReviewer, .tradeAmount, .redeem, .openRecall, .flee, .confirmAlone,
-                .confirmRecall, .giveBack, .appeal, .dismissRecall, .giveBack, .submit,
-                .tradeAmount,
-                .openSale, .openRecall, .confirmRecall, .restore, .appeal, .upholdRecall, .submit,
-                .takeReplacements, .giveBack, .submit, .tradeAmount, .openRecall, .confirmRecall,
-                .submit, .giveReplacements, .passMonth,
+                .confirmRecall, .giveBack, .restore, .appeal, .upholdRecall, .submit,
+                .takeReplacements, .giveReplacements, .giveBack, .submit, .tradeAmount, .openSale,
+                .openRecall, .confirmRecall, .submit, .giveReplacements, .appeal, .dismissRecall,
+                .giveBack, .passMonth,
             ], isTour: true),
         Story(
             seed: 136, isLive: true,

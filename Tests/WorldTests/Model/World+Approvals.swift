@@ -64,7 +64,11 @@ extension World {
         if oneIn(3) { try interrupt(line, as: auditor) }
         guard try run(line, as: auditor) else {
             if seen.logSize == logSize { device.approvedFrom = known }
-            return false
+            // After a recall, the owner must turn to another reviewer.
+            guard auditor == Cast.auditors[1], seen.recalls.contains(where: \.isInForce) else {
+                return false
+            }
+            return try approve(device, from: time, by: Cast.operators[1], checksMeter: checksMeter)
         }
         if checksMeter { device.meterChecked = now }
         let account = "\(auditor) in \(today.dayText.prefix(4))"
@@ -95,7 +99,9 @@ extension World {
     }
 
     private func checkNothingWaits(of device: Device, from day: Date) throws {
-        guard !suspendedDevices.contains(device.id), !suspended.contains(device.owner) else {
+        guard !suspendedDevices.contains(device.id), !suspended.contains(device.owner),
+            try !isPaused(device)
+        else {
             return
         }
         let waiting = (try get("/v1/devices/\(device.id)") as DeviceState).waitingWattHours ?? 0

@@ -23,7 +23,7 @@ extension World {
     func tradeAmount() throws -> Bool {
         let sound = seen.holdings(of: Cast.owner, "active").subtracting(seen.recalled)
         let usable = seen.shares(in: sound).values.reduce(0, +) / 1_000
-        guard usable > 0, !seen.owes(Cast.owner),
+        guard usable > 0, !seen.isRestricted(Cast.owner),
             !seen.verdicts.contains(where: { $0.standing == "doubted" })
         else {
             return false

@@ -220,7 +220,8 @@ extension World {
         guard let old = seen.readings.first(where: row.overlaps(reading:)), !seen.isAttested(old),
             old.stated.window == row.window, (0..<old.wattHours).contains(row.wattHours),
             let owner = device(row.device)?.owner, !suspended.contains(owner),
-            !suspendedDevices.contains(row.device), !seen.owes(owner)
+            !suspendedDevices.contains(row.device), !seen.isRestricted(owner),
+            !seen.recalls.contains(where: { $0.producer == owner && $0.status == "open" })
         else { return false }
         let touched = seen.places.filter { $0.reading == old.id }.map(\.touched)
         guard touched.subtracting(seen.recalled) == touched else { return false }

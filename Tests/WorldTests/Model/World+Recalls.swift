@@ -10,6 +10,7 @@ struct Recall: Decodable, Equatable {
     let ranges: [Span]
     let owedKilowattHours: Int
     let replacedKilowattHours: Int
+    let restrictsUntil: Date?
 
     var isInForce: Bool { ["confirmed", "appealed", "final"].contains(status) }
 }
@@ -67,8 +68,10 @@ extension World {
         if oneIn(3) { try interrupt(line, as: Self.confirmer) }
         let isAccepted = try run(line, as: Self.confirmer)
         guard seen.recalls.contains(where: { $0.entry == recall.entry && $0.isInForce }) else {
-            // The readings were corrected meanwhile, so the opener starts again.
-            require(!isAccepted, .recalls, "a confirmed recall is not in force")
+            // Its reviewers must wait after a dismissal. Nothing else may stop them.
+            require(
+                !isAccepted && seen.recalls.contains { $0.status == "dismissed" }, .recalls,
+                "a recall cannot be confirmed")
             try run("recall dismiss \(recall.entry)", as: Self.opener)
             return false
         }
@@ -108,7 +111,7 @@ extension World {
         guard let recall = pick(debts),
             let account = byProducer ? recall.producer : pick(holders(of: recall))
         else { return false }
-        if oneIn(2) { try generateMore(for: recall) }
+        if try oneIn(2) || devices.contains(where: isPaused) { try generateMore(for: recall) }
         let before = seen
         if oneIn(3) { try interrupt("recall replace \(recall.entry)", as: account) }
         try run("recall replace \(recall.entry)", as: account)
@@ -145,6 +148,12 @@ extension World {
         return Set(lots.map(\.owner)).subtracting([recall.producer]).sorted()
     }
 
+    func isPaused(_ device: Device) throws -> Bool {
+        struct State: Decodable { let pausedByRecall: Int? }
+        return try !seen.recalls.isEmpty
+            && (get("/v1/devices/\(device.id)") as State).pausedByRecall != nil
+    }
+
     // MARK: Invariants
 
     func checkRecalls(since before: Observation) {
@@ -171,7 +180,8 @@ extension World {
             require(
                 marked.subtracting(seen.recalled).isEmpty, .recalls,
                 "recalled D-RECs are not frozen")
-            let held = marked.subtracting(seen.holdings(of: recall.producer))
+            let paid = sales.filter { $0.stage == .paid }.flatMap(\.ranges)
+            let held = marked.subtracting(seen.holdings(of: recall.producer).subtracting(paid))
             require(
                 held.subtracting(replaced).kilowattHours == recall.owedKilowattHours, .recalls,
                 "a debt differs from the holders' recalled D-RECs", "\(recall), \(held)")
@@ -187,12 +197,14 @@ extension World {
                 let isUsed =
                     old.status != lot.status && !["active", "retired"].contains(lot.status)
                 if before.recalled.contains(where: shared.overlaps) {
+                    // A buyer who has paid gets them, and with them a claim to replacements.
+                    let isDelivered = old.status == "listed" && before.isRestricted(old.owner)
                     require(
-                        old.owner == lot.owner && !isUsed, .recalls,
+                        (old.owner == lot.owner || isDelivered) && !isUsed, .recalls,
                         "a recalled D-REC was passed on, offered or redeemed", "\(shared)")
                 }
                 let hasReplaced = before.noted("recallReplaced") != seen.noted("recallReplaced")
-                if before.owes(old.owner), old.status == "active", !hasReplaced {
+                if before.isRestricted(old.owner), old.status == "active", !hasReplaced {
                     require(
                         old.owner == lot.owner && !isUsed, .recalls,
                         "a producer disposed of D-RECs although it owes some", "\(shared)")

@@ -7,6 +7,7 @@ extension World {
         while try approve() {}
         while try endDelegation() {}
         for id in suspendedDevices { try reinstate(id) }
+        while try decideRecall("dismiss", among: ["open"]) {}
         try approveAllDevices()
         try finishSales()
         try catchUp()

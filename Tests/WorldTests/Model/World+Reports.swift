@@ -13,7 +13,9 @@ extension World {
         }
         for owner in Set(holders.map(\.owner)).sorted() {
             try planClaim(of: owner, year: year, kilowattHours: [use, use, use, use])
-            guard !suspended.contains(owner), !redeeming || !seen.owes(owner) else { continue }
+            guard !suspended.contains(owner), !redeeming || !seen.isRestricted(owner) else {
+                continue
+            }
             if redeeming { try interrupt("claim redeem @\(owner) --yes", as: owner) }
             require(
                 try run("claim redeem @\(owner) --yes", as: owner), .recovery,

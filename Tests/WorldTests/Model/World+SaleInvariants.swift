@@ -14,7 +14,7 @@ extension World {
     /// the suspended ones.
     func stock(of page: ProjectPage, vintage: Int? = nil, in state: Observation? = nil) -> [Span] {
         let state = state ?? seen
-        guard !state.owes(page.owner) else { return [] }
+        guard !state.isRestricted(page.owner) else { return [] }
         let attested = Set(state.verifications.map(\.entry))
         let own = Set(state.places(of: page.devices.filter { !suspendedDevices.contains($0) }))
         let others = state.places.filter {

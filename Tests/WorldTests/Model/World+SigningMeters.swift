@@ -39,7 +39,7 @@ extension World {
         let reading = readings(of: device).first { $0.stated == row }
         let found = seen.places.filter { $0.reading == reading?.id }.map { grades[$0.series] }
         require(
-            Set(found) == ["signed"], .evidence,
+            try Set(found) == (isPaused(device) ? [] : ["signed"]), .evidence,
             "a checked meter's energy has the wrong grade", "\(row): \(found)")
         return true
     }

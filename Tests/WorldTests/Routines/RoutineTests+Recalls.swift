@@ -64,6 +64,13 @@ extension RoutineTests {
             try await member.run(at: member.ago(-31).noon)
             // A recall's status follows the time of the latest block.
             try await member.addDevice("shed", of: .neighbour, kilowatts: 5)
+            // The roof is paused, so its other days are no replacements.
+            #expect(try await !buyer.text(path).contains("Take replacements"))
+            try await member.addDevice("barn", of: .owner, kilowatts: 20)
+            try member.write(
+                "device,start,end,wh\nbarn,\(member.ago(4)),\(member.ago(2)),60000\n",
+                to: "barn.csv")
+            try await member.drec("readings submit @barn.csv", as: .owner)
             #expect(try await buyer.text(path).contains("Take replacements"))
             var form = ["choice": "recall-replace", "number": String(repeating: "ab", count: 16)]
             #expect(try await buyer.post(path, form).text.contains("Yes, replace them"))
@@ -71,8 +78,9 @@ extension RoutineTests {
             let reply = try await buyer.post(path, form)
             #expect(reply.status == 303, "\(reply.text)")
             #expect(try await member.recalls("owedKilowattHours") == ["0"])
+            #expect(try await !buyer.text("/my").contains("50 kWh are frozen"))
             try await member.drec(
-                "redeem DREC101-2027-81..140 \(TestMember.use)", as: .buyer)
+                "redeem DREC101-2027-161..220 \(TestMember.use)", as: .buyer)
             try await member.drec("transfer DREC101-2027-141..160 --to A4 --yes", as: .owner)
         }
     }

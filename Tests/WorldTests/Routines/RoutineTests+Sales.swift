@@ -116,7 +116,7 @@ extension RoutineTests {
             try await member.runUntilIdle()
             #expect(try await member.notices(.certificatesDoubted, of: .buyer) == [50])
             let page = try await sale.text(for: .buyer)
-            #expect(page.contains("should not pay") && page.contains("the end of a suspension"))
+            #expect(page.contains("should not pay") && page.contains("On hold"))
             #expect(try await !sale.text(for: .owner).contains("Deliver the certificates"))
             let invoice = "--invoice-number N-2 \(TestSale.bank)"
             try await sale.refuses("invoice", invoice, saying: "doubted")

@@ -45,8 +45,9 @@ extension AccountRecord: NumberedItem {
         Field("profileRoot", "Profile’s root", .hashOrNone) { $0.value.profileRoot }
         Field("channel", "Submitted with", .choice) { $0.value.channel }
         Oversight.fields.of { (account: Self) in account.oversight }
-        Oversight.accountFields.of { (account: Self) in account.oversight }
+
         Field("recovery", "Recovery", .later(.record(Oversight.recovery))) { $0.recovery }
+        Oversight.accountFields.of { (account: Self) in account.oversight }
     }
 
     package static let list = ListDescription<AccountRecord>(

@@ -11,6 +11,8 @@ package struct IssuanceRecord: Sendable, Equatable {
         package var redeemed: UInt64 = 0
         /// Wh of that in D-RECs that are retired.
         package var retired: UInt64 = 0
+        /// Wh of that in D-RECs that are recalled, which do not count as redeemed.
+        package var recalled: UInt64 = 0
 
         package init(
             month: CivilMonth, issued: UInt64 = 0, redeemed: UInt64 = 0, retired: UInt64 = 0

@@ -57,6 +57,7 @@ extension RecallRecord: NumberedItem {
         Field("reviewerBanned", "A reviewer is banned", Kind.flag.later { !$0 }) {
             $0.hasBannedReviewer
         }
+        Field("dismissed", "Dismissed", Kind.time.later) { $0.value.dismissed }
     }
 
     package static let list: ListDescription<RecallRecord> = ListDescription(

@@ -8,6 +8,12 @@ extension AccountTotals: Described {
         Field("months", "Months", .list(.record(monthFields))) { $0.months }
         Field("vintages", "Vintages", .list(.record(vintageFields))) { $0.vintages }
         Field("work", "Open work", .record(workFields)) { $0.work }
+        Field("settledFrozenKilowattHours", "Replaced", .later(.kilowattHours)) {
+            $0.settled[.frozen]
+        }
+        Field("settledRedeemedKilowattHours", "Replaced", .later(.kilowattHours)) {
+            $0.settled[.redeemedFrozen]
+        }
     }
 
     private static let deviceFields = Fields<DeviceCounts>("DeviceCounts") {

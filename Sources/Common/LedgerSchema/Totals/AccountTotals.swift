@@ -26,6 +26,8 @@ package struct AccountTotals: Equatable, Sendable {
     package var year: UInt32
     /// The number of accounts that this one may act for.
     package var clients: UInt64 = 0
+    /// The frozen kWh for which it got replacements, or waived them.
+    package var settled: [HoldingState: UInt64] = [:]
     package var devices = DeviceCounts()
     /// Ascending; months without readings are left out.
     package var months: [GenerationMonth] = []

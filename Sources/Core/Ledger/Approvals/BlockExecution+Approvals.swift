@@ -61,6 +61,13 @@ extension BlockExecution {
             approval.reviewer = id.rawValue
             approval.watts = value.details.capacityWatts
             if hasRules10 {
+                if effective > context.time.rawValue,
+                    let present = try state.device(device, at: context.time)?.value,
+                    value.details.endsApproval(of: present.details, hasRules10: true)
+                {
+                    throw Refusal(
+                        .documentStale, "devices", "\(device) changes at \(Timestamp(effective)).")
+                }
                 approval.panelWatts = value.details.panelWatts
                 try resume(device, &baseline, under: restrictions, by: id)
             }
@@ -108,8 +115,9 @@ extension BlockExecution {
     mutating func endApproval(of device: DeviceID) throws {
         var baseline: ProtoBaselineValue = try state.baseline(of: device)
         guard baseline.hasApproval else { return }
-        if hasRules10, baseline.formerReviewer == 0 {
-            baseline.formerReviewer = baseline.approval.reviewer
+        if hasRules10, let owner = try state.lastRevision(of: device)?.value.owner {
+            let restrictions: Restrictions? = try restrictions(of: AccountID(owner))
+            noteFormerReviewer(of: device, &baseline, under: restrictions)
         }
         baseline.clearApproval()
         setUnlessEmpty(baseline, for: .baseline(device))

@@ -98,7 +98,10 @@ extension BlockExecution {
                 limit: context.time.rawValue)
         }
         value.status = .closed
-        if action.buyer > 0 { try checkBuyer(AccountID(action.buyer), seller: id) }
+        if action.buyer > 0 {
+            try checkBuyer(AccountID(action.buyer), seller: id)
+            try requireNotPaused([device], of: id, "device")
+        }
         value.buyer = action.buyer
         releaseMeter(of: device, value, at: effective)
         try addRevision(value, of: device, effective: effective)

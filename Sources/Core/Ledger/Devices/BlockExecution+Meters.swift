@@ -13,6 +13,9 @@ extension BlockExecution {
         let before = try state.message(ProtoReferenceValue.self, for: .meterSerial(hash))
         guard before?.released != 0 else { throw Refusal(.meterInUse, "meter_hash") }
         if let before { try requireNotSuspended(DeviceID(before.number), "meter_hash") }
+        if let before, before.number != device.rawValue {
+            try requireMayPassOn(DeviceID(before.number), "meter_hash")
+        }
         set(reference(to: device.rawValue), for: .meterSerial(hash))
         return before?.released ?? 0
     }
@@ -60,6 +63,7 @@ extension BlockExecution {
                 .saleInvalid, "succeeds", "\(DeviceID(sold.successor)) has taken it over.")
         }
         try requireNotSuspended(id, "succeeds")
+        try requireMayPassOn(id, "succeeds")
         sold.successor = device.rawValue
         set(sold, for: .device(id, effective: closed))
         closed = max(closed, sold.countsFrom)

@@ -105,13 +105,14 @@ extension BlockExecution {
         return found
     }
 
-    /// The Wh of the whole days with a larger capacity. Only a larger approval can have issued them.
+    /// The Wh that the capacity beyond some watts generated, on its whole days.
     private func energy(of device: ReadIntake.Device, above watts: UInt64, in number: Int) throws
         -> UInt64
     {
         let length: UInt64 = Timestamp.secondsPerDay
-        let larger: RangeSet<UInt64> = try .init(
-            capacities(of: device.id, in: number).filter { $0.watts > watts }.map(\.seconds))
+        let larger: [(watts: UInt64, seconds: Range<UInt64>)] = try capacities(
+            of: device.id, in: number
+        ).filter { $0.watts > watts && $0.seconds.count >= length }
         var total: UInt64 = 0
         for ordinal in 12 * number..<12 * number + 12 {
             let month: CivilMonth = .init(ordinal: UInt32(ordinal))
@@ -120,7 +121,12 @@ extension BlockExecution {
                 ?? state.message(ProtoDeviceMonthValue.self, for: .deviceMonth(device.id, month))
             for (day, energy) in (stored?.dayWattHours ?? []).enumerated() {
                 let start: UInt64 = month.start.rawValue + UInt64(day) * length
-                if RangeSet(start..<start + length).isSubset(of: larger) { total += energy }
+                guard
+                    let stated = larger.first(where: {
+                        $0.seconds.contains(start) && $0.seconds.upperBound >= start + length
+                    })
+                else { continue }
+                total += energy - UInt64(UInt128(energy) * UInt128(watts) / UInt128(stated.watts))
             }
         }
         return total

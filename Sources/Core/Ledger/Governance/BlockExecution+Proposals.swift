@@ -34,7 +34,7 @@ extension BlockExecution {
         }
         var open: ProtoOpenProposalValue = ProtoOpenProposalValue()
         open.proposer = id.rawValue
-        open.subject = Data(action.proposalSubject?.bytes ?? [])
+        open.subject = Data(subject(of: action)?.bytes ?? [])
         set(open, for: .openProposal(nextIndex, expires: proposal.expires))
         try store(proposal, at: nextIndex)
     }
@@ -118,7 +118,7 @@ extension BlockExecution {
         // It ends first, since its action may end all open proposals of its proposer.
         try end(number, &proposal, as: .carriedOut)
         if !proposal.emergency { try run(proposal, .approved) }
-        guard let subject = proposal.body.action?.proposalSubject else { return }
+        guard let subject = proposal.body.action.flatMap(subject(of:)) else { return }
         for open in try state.openProposals() where open.value.subject == Data(subject.bytes) {
             guard var rival = try state.proposal(open.number) else { continue }
             try end(open.number, &rival, as: .lapsed)
@@ -147,6 +147,12 @@ extension BlockExecution {
     }
 
     // MARK: Parts
+
+    /// From rules 10 on, upholding a recall ends the proposals to dismiss it, and the reverse.
+    private func subject(of action: Action) -> StateKey? {
+        guard hasRules10, case .recall(let step) = action else { return action.proposalSubject }
+        return .recall(LogIndex(step.recall))
+    }
 
     func openProposal(_ number: LogIndex) throws -> ProtoProposalValue? {
         guard hasSharedControl, let proposal = try state.proposal(number) else { return nil }

@@ -86,7 +86,9 @@ extension BlockExecution {
             sale.status.isOpen
         else { throw Refusal(.saleClosed, "sale") }
         let owed: [UInt64: UInt64] = try ownRecalls(in: sale)
-        if action.step == .cancel, sale.status == .paid, sale.seller == id.rawValue, !owed.isEmpty {
+        let isDebt: Bool =
+            try sale.status == .paid && !owed.isEmpty && owed == marked(in: sale.ranges)
+        if isDebt, action.step == .cancel, sale.seller == id.rawValue {
             throw Refusal(
                 .stepNotAllowed, "step", "It is paid and recalled: deliver and replace it.")
         }
@@ -102,8 +104,7 @@ extension BlockExecution {
         var movement: LotMovement = .init(
             delivers ? .deliver : .cancelSale, from: AccountID(sale.seller),
             to: delivers ? AccountID(sale.buyer) : nil, outOf: .listed)
-        movement.deliversDebt =
-            try sale.status == .paid && !owed.isEmpty && owed == marked(in: sale.ranges)
+        movement.deliversDebt = isDebt
         try move(try checkRanges(sale.ranges), movement)
         sale.status = delivers ? .delivered : .cancelled
         sale.ranges = []

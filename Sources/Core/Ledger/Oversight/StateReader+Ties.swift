@@ -12,7 +12,8 @@ extension StateReader {
             && !dealings(of: id, with: other).acted
     }
 
-    /// Whether its word against another account counts. The other one's delegates are its own choice.
+    /// Whether its word against another account counts. The other one's delegates are its own
+    /// choice.
     package func mayAccuse(_ id: AccountID, _ other: AccountID) throws -> Bool {
         guard id != other, let own = try account(id), !own.isTied(to: other) else { return false }
         return try sponsors(of: id)?.contains(other) != true

@@ -110,7 +110,9 @@ extension BlockExecution {
         }
         throw Refusal(
             .replacementsOwed, field,
-            "\(id) owes \(debt.value.owed) kWh for recall \(debt.recall.rawValue).",
+            "\(id) owes \(debt.value.owed) kWh for recall \(debt.recall.rawValue) of "
+                + "\(AccountID(debt.value.opener)) and \(AccountID(debt.value.confirmer)). "
+                + "This ends once they are replaced.",
             excess: debt.value.owed)
     }
 }

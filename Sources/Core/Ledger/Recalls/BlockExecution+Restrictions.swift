@@ -4,7 +4,6 @@ import Wire
 /// Nothing that a producer does after the opening of a recall helps it (L68, L69).
 extension BlockExecution {
     private static let restrictedSeconds: UInt64 = 7 * Timestamp.secondsPerDay
-    private static let barredSeconds: UInt64 = 90 * Timestamp.secondsPerDay
 
     /// Nil if no producer has any.
     mutating func restrictions(of producer: AccountID) throws -> Restrictions? {
@@ -43,7 +42,7 @@ extension BlockExecution {
         -> ProtoRestrictionValue
     {
         var dealings: ProtoDealingsValue = try state.dealings(of: id, with: producer)
-        if dealings.restricted + Self.barredSeconds <= context.time.rawValue {
+        if dealings.restricted + Restrictions.barredSeconds <= context.time.rawValue {
             dealings.restricted = context.time.rawValue
             set(dealings, for: .dealings(of: id, with: producer))
         }
@@ -57,7 +56,10 @@ extension BlockExecution {
         try requireNoDebt(of: id, field)
         guard let recall = try restrictions(of: id)?.unsettled else { return }
         let cause: String =
-            "\(AccountID(recall.value.opener)) holds readings of \(id) to be false, in recall \(recall.entry.rawValue)."
+            """
+            \(AccountID(recall.value.opener)) holds readings of \(id) to be false, in recall \
+            \(recall.entry.rawValue).
+            """
         guard !recall.isConfirmed else {
             throw Refusal(.replacementsOwed, field, "\(cause) Its marking is not finished.")
         }
@@ -80,7 +82,10 @@ extension BlockExecution {
             guard isNamed else { continue }
             throw Refusal(
                 .replacementsOwed, "rows",
-                "Recall \(recall.entry.rawValue) of \(AccountID(recall.value.opener)) names these readings, "
+                """
+                Recall \(recall.entry.rawValue) of \(AccountID(recall.value.opener)) names these \
+                readings,
+                """
                     + "and is open until \(Timestamp(recall.value.deadline)).")
         }
     }
@@ -100,22 +105,45 @@ extension BlockExecution {
         }
     }
 
-    /// Ends a device's pause with its new approval. The reviewer who approved it at the opening cannot.
+    /// Before an approval ends or is replaced, notes who stood for the device when a recall opened.
+    func noteFormerReviewer(
+        of device: DeviceID, _ baseline: inout ProtoBaselineValue, under restrictions: Restrictions?
+    ) {
+        let opened: UInt64 = restrictions?.naming(device, baseline).first?.entry.rawValue ?? .max
+        guard baseline.formerSince < opened else { return }
+        if baseline.hasApproval { baseline.formerReviewer = baseline.approval.reviewer }
+        baseline.formerSince = nextIndex.rawValue
+    }
+
+    /// Ends a device's pause with its new approval. The former reviewer cannot give it, and cannot
+    /// follow it with an earlier first day either.
     func resume(
         _ device: DeviceID, _ baseline: inout ProtoBaselineValue, under restrictions: Restrictions?,
         by id: AccountID
     ) throws {
-        let former: UInt64 =
-            baseline.formerReviewer > 0 ? baseline.formerReviewer : baseline.approval.reviewer
-        let recalls: [Restrictions.Recall] = restrictions?.naming(device, baseline) ?? []
-        baseline.formerReviewer = recalls.allSatisfy(\.isConfirmed) ? 0 : former
-        guard let recall = recalls.first(where: \.isConfirmed) else { return }
-        guard former != id.rawValue else {
-            throw Refusal(
-                .reviewerNotIndependent, "devices",
-                "After recall \(recall.entry.rawValue), another reviewer must approve \(device).")
+        let recalls: [Restrictions.Recall] =
+            restrictions?.recalls.filter { $0.devices.contains(device) } ?? []
+        guard !recalls.isEmpty else { return }
+        noteFormerReviewer(of: device, &baseline, under: restrictions)
+        if restrictions?.naming(device, baseline).contains(where: \.isConfirmed) == true {
+            baseline.excludedReviewer = baseline.formerReviewer
+            baseline.resumed = nextIndex.rawValue
         }
-        baseline.resumed = nextIndex.rawValue
+        guard baseline.excludedReviewer == id.rawValue,
+            let recall = recalls.last(where: \.isConfirmed)
+        else { return }
+        throw Refusal(
+            .reviewerNotIndependent, "devices",
+            "After recall \(recall.entry.rawValue), another reviewer must approve \(device).")
+    }
+
+    /// A new device would shed the pause, and another owner's would take the energy that is owed.
+    mutating func requireMayPassOn(_ device: DeviceID, _ field: String) throws {
+        guard hasRules10, let value = try state.lastRevision(of: device)?.value else { return }
+        try requireNotPaused([device], of: AccountID(value.owner), field)
+        if value.status == .active, value.owner != transaction?.body.account {
+            try requireUnrestricted(AccountID(value.owner), field)
+        }
     }
 
     // MARK: Reviewers of a dismissed recall
@@ -125,7 +153,7 @@ extension BlockExecution {
         let producer: AccountID = .init(value.terms.producer)
         for id in [AccountID(value.opener), AccountID(value.confirmer)] {
             var dealings: ProtoDealingsValue = try state.dealings(of: id, with: producer)
-            dealings.barredUntil = context.time.rawValue + Self.barredSeconds
+            dealings.barredUntil = context.time.rawValue + Restrictions.barredSeconds
             set(dealings, for: .dealings(of: id, with: producer))
         }
     }

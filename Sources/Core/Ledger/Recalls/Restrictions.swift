@@ -13,6 +13,9 @@ package struct Restrictions: Sendable {
         package var isConfirmed: Bool { leaf.confirmed > 0 }
     }
 
+    /// The wait of a reviewer after a dismissal, and between two restrictions by itself.
+    package static let barredSeconds: UInt64 = 90 * Timestamp.secondsPerDay
+
     package private(set) var recalls: [Recall] = []
     private let time: UInt64
 

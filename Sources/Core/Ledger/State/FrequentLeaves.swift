@@ -117,6 +117,8 @@ extension ProtoBaselineValue {
         waitingWattHours = reader.number(6)
         formerReviewer = reader.number(7)
         resumed = reader.number(8)
+        formerSince = reader.number(9)
+        excludedReviewer = reader.number(10)
     }
 }
 

@@ -13,7 +13,7 @@ extension ChainAccess {
     /// A device's energy that was issued after an entry, from readings before a time.
     private struct Doubt: Hashable {
         let entry: UInt64
-        var before: UInt64 = Timestamp.maximum.rawValue
+        let before: UInt64
     }
 
     func changesBannedApprovals(_ block: FinalBlock) throws -> Bool {
@@ -58,35 +58,58 @@ extension ChainAccess {
         let query: ListQuery<TransactionRecord> = .init([
             .action: .number(ActionName.reviewDocument.rawValue)
         ])
-        var doubts: [DeviceID: [Doubt]] = [:]
-        for entry in try list(query, limit: .max - 1, at: .maximum, steps: ListSteps(.max)).items
-            .reversed()
-        {
+        // The newest come first, so each approval meets what has happened to its devices since.
+        var revoked: Set<SIMD2<UInt64>> = []
+        var later: [DeviceID: [(entry: UInt64, firstDay: UInt64)]] = [:]
+        var devices: [Doubt: [DeviceID]] = [:]
+        for entry in try list(query, limit: .max - 1, at: .maximum, steps: ListSteps(.max)).items {
             let review: ProtoReviewDocument = entry.body.reviewDocument
-            for device in DeviceRanges(kept: review.devices).devices where !review.revoke {
-                if banned.contains(entry.body.account) {
-                    doubts[device, default: []].append(Doubt(entry: entry.index.rawValue))
-                } else if let earlier = doubts[device] {
-                    let start: UInt64 = try start(of: review, for: device)
-                    doubts[device] = earlier.map {
-                        Doubt(entry: $0.entry, before: min($0.before, start))
+            for device in DeviceRanges(kept: review.devices).devices {
+                if review.revoke {
+                    // A member's proposal revokes nothing by itself.
+                    if entry.receipt.proposal == nil {
+                        revoked.insert([device.rawValue, review.document])
                     }
+                } else if banned.contains(entry.body.account) {
+                    let starts: [UInt64] = try later[device, default: []].map {
+                        try start(of: $0, for: device)
+                    }
+                    devices[
+                        Doubt(
+                            entry: entry.index.rawValue,
+                            before: starts.reduce(Timestamp.maximum.rawValue, min)), default: []
+                    ].append(device)
+                } else if !revoked.contains([device.rawValue, review.document]) {
+                    later[device, default: []].append((entry.index.rawValue, review.firstDay))
                 }
             }
-        }
-        var devices: [Doubt: [DeviceID]] = [:]
-        for (device, all) in doubts {
-            for doubt in all { devices[doubt, default: []].append(device) }
         }
         return devices
     }
 
-    /// The earliest time at which the first day of an approval can begin anywhere.
-    private func start(of review: ProtoReviewDocument, for device: DeviceID) throws -> UInt64 {
-        var day: UInt64 = review.firstDay
-        if day == 0, let value = try lastRevision(of: device)?.value {
-            day = CivilDay(Timestamp(value.registered)).start.rawValue
+    /// The time from which an approval covers a device: its first day, or the end of a larger
+    /// capacity.
+    private func start(of approval: (entry: UInt64, firstDay: UInt64), for device: DeviceID) throws
+        -> UInt64
+    {
+        let revisions: [(effective: UInt64, value: ProtoDeviceValue)] = try leaves(
+            from: .device(device, effective: 0), upTo: .device(device, effective: .max), limit: .max
+        )
+        .map { ($0.key.word1, try decode(ProtoDeviceValue.self, $0.value, $0.key)) }
+        guard
+            let seen = revisions.last(where: { $0.value.entry < approval.entry }) ?? revisions.first
+        else { return approval.firstDay }
+        let day: UInt64 =
+            approval.firstDay > 0
+            ? approval.firstDay : CivilDay(Timestamp(seen.value.registered)).start.rawValue
+        // A local day begins up to 14 hours before that of UTC.
+        var start: UInt64 = day - min(day, 14 * 3_600)
+        for (earlier, next) in zip(revisions, revisions.dropFirst())
+        where next.effective <= seen.effective
+            && earlier.value.details.capacityWatts > seen.value.details.capacityWatts
+        {
+            start = max(start, next.effective)
         }
-        return day - min(day, 14 * 3_600)
+        return start
     }
 }

@@ -111,6 +111,7 @@ extension ChainAccess {
                 Int64(bitPattern: part.offset &+ part.length), device.sql,
                 Int64(first.start.rawValue),
             ])
+        let recalls: RecallReader? = try hasRecalls(in: series) ? recallsAsOfLastBlock() : nil
         var lot: LotRecord?
         while let row = try rows.next() {
             let start = unsigned(row[0])
@@ -130,7 +131,11 @@ extension ChainAccess {
                 // What has not completed a D-REC yet is in no lot.
                 guard let energy = lot?.range.energy, let status = lot?.status else { break }
                 let end = min(place.upperBound, energy.upperBound)
-                if status == .redeemed { sum.add(month, \.redeemed, end - next) }
+                if let lot, try recalls?.isRecalled(lot) == true {
+                    sum.add(month, \.recalled, end - next)
+                } else if status == .redeemed {
+                    sum.add(month, \.redeemed, end - next)
+                }
                 if status == .retired { sum.add(month, \.retired, end - next) }
                 next = end
             }

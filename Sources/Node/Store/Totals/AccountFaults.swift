@@ -18,6 +18,8 @@ struct AccountFaults {
     }
 
     private(set) var holdings: [AccountID: [Holding]] = [:]
+    /// The frozen kWh whose holders got replacements or waived them.
+    private(set) var settled: [AccountID: [HoldingState: UInt64]] = [:]
     /// Wh by producer and vintage.
     private(set) var frozenIssues: [AccountID: [UInt32: UInt64]] = [:]
 
@@ -33,6 +35,10 @@ struct AccountFaults {
                 let standing = Standing(of: part, facts: lot.facts)
                 let isRedeemed = lot.status == .redeemed
                 add(standing.count(of: .frozen), of: lot, isRedeemed ? .redeemedFrozen : .frozen)
+                if lot.replacedBy != nil {
+                    settled[lot.owner, default: [:]][
+                        isRedeemed ? .redeemedFrozen : .frozen, default: 0] += part.count
+                }
                 add(standing.count(of: .doubted), of: lot, isRedeemed ? .redeemedDoubted : .doubted)
             }
         }

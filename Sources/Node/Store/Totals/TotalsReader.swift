@@ -35,6 +35,7 @@ final class TotalsReader {
             try addDevices(of: id, to: &totals.devices)
             try addMonths(of: id, to: &months)
             try addVintages(of: id, to: &vintages)
+            totals.settled.merge(faults.settled[id, default: [:]], uniquingKeysWith: +)
             totals.work.merge(try access.ownWork(of: id, at: time), uniquingKeysWith: +)
         }
         totals.work.merge(try access.duties(of: account), uniquingKeysWith: +)

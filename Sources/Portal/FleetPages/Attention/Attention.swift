@@ -48,7 +48,9 @@ package struct Attention: Sendable {
         var items = [status(of: account)] + account.sources.flatMap { source($0, roles) }
         let reported = account.sources.compactMap(\.jobWithRefusals)
         items.append(account.latestFile.flatMap { reported.contains($0.id) ? nil : file($0) })
-        items += HoldingState.allCases.map { fault($0, totals.held($0)) }
+        items += HoldingState.allCases.map {
+            fault($0, totals.held($0) - min(totals.held($0), totals.settled[$0, default: 0]))
+        }
         items += OpenWork.allCases.filter { roles.contains(role(for: $0)) }.map { kind in
             totals.work[kind].flatMap { ownWork(kind, $0) }
         }

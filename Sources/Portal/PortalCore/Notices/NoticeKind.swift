@@ -74,10 +74,9 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
             .paymentDue, .paymentOverdue, .invoiceDue:
             Rule(.trading, .trading, .single, .sales)
-        case .papersReceived, .papersApproved, .approvalRevoked, .approvalsAnnounced:
+        case .papersReceived, .papersApproved, .approvalRevoked, .approvalsAnnounced,
+            .approvalStopped:
             Rule(.administration, [.devices, .attesting], .singleUntilMany, .papers)
-        case .approvalStopped: Rule(.administration, [.devices, .attesting], .summed, .papers)
-        case .megawattApproved: Rule(.administration, .admin, .single, .network)
         case .caseMessage: Rule(.administration, .admin, .singleUntilMany, .cases)
         case .reportReceived: Rule(.administration, .admin, .summed, .cases)
         case .portalRestored, .loginLocked: Rule(.security, .admin, .single, .help.at("restored"))
@@ -104,8 +103,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             Rule(.readings, [.admin, .devices, .metering], .single, .sources)
         case .readingsHeld, .readingsReleased, .readingsRejected:
             Rule(.readings, .metering, .summed, .reviews)
-        case .readingsAttested, .attestationRevoked:
-            Rule(.readings, .metering, .summed, .market)
+        case .readingsAttested, .attestationRevoked: Rule(.readings, .metering, .summed, .market)
         case .issued: Rule(.issuance, [.metering, .trading], .daily, .certificates)
         case .issuedToClients: Rule(.issuance, [.metering, .trading], .daily, .clients)
         case .reviewsWaiting: Rule(.oversight, .attesting, .single, .reviews)
@@ -118,7 +116,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
         case .proposalMade, .votingOpen, .suspendedAlone, .accountPending:
             Rule(.administration, .admin, .summed, .network)
-        case .authorityChangeProposed, .networkStalled, .networkResumed:
+        case .authorityChangeProposed, .networkStalled, .networkResumed, .megawattApproved:
             Rule(.administration, .admin, .single, .network)
         }
     }

@@ -13,37 +13,34 @@ import Workflows
 
 /// A recall as a buyer sees it: what it is owed, and the one step to a renewed report.
 struct HoldersRecallView {
-    /// A report of the user's that has some of the recalled D-RECs.
-    struct Report {
-        let claim: StoredClaim
-        let figures: ClaimReport
-        let standing: TodaysStanding
-
-        var isOutdated: Bool { standing.recalled > 0 }
-    }
+    typealias Purchase = (sale: V1.Sale, recalled: UInt64)
 
     let common: RecallView
     let own: V1.RecallHolder
-    let reports: [Report]
+    /// Only those with some of the recalled D-RECs.
+    let reports: [CheckedReport]
+    let purchases: [Purchase]
     /// The kWh that the user can take now.
     var available: UInt64 = 0
 
     private var recall: V1.Recall { common.recall.pending }
     private var owed: UInt64 { own.ranges.kilowattHours }
     private var producer: HTML { HTML(user: common.names[recall.producer]) }
-    private var outdated: Report? { reports.first(where: \.isOutdated) }
+    private var outdated: CheckedReport? { reports.first { $0.standing.recalled > 0 } }
     private var mayTrade: Bool { common.visitor.roles.contains(.trading) }
 
     var page: PortalPage {
         let lead: HTML = tr(
             "Two reviewers found readings of {name} to be false.", ["name": producer])
+        let cards: [HTML] = [amounts] + purchases.map(card) + reports.map(card)
         return PortalPage(
             Phrase("{amount} kWh of your certificates are recalled", ["amount": own.kilowattHours]),
             menu: .cases,
             subtitle: .sentences([recall.status.badge, lead]),
             body: common.form.notice
                 + .split(
-                    step.html + common.facts + otherSteps, aside: amounts + "\(reports.map(card))"))
+                    step.html + timeline + otherSteps,
+                    aside: "<div class=\"stack amounts\">\(cards)</div>"))
     }
 
     private var step: SaleView.Step {
@@ -120,16 +117,57 @@ struct HoldersRecallView {
             .facts(rows))
     }
 
-    private func card(_ report: Report) -> HTML {
-        let share: HTML = tr(
-            "It states that {share} of your electricity is covered.",
-            ["share": HTML.share(report.figures.total.matchedShare)])
+    private var timeline: HTML {
+        func event(_ icon: Icon, _ text: HTML, _ time: Timestamp? = nil, more: HTML = .empty)
+            -> HTML
+        {
+            let day: HTML = time.map { .day($0) } ?? .empty
+            let body: HTML = "<div class=\"grow\"><b>\(text)</b>\(more)</div>"
+            return "<li>\(icon.badge(.empty))\(body)\(day)</li>"
+        }
+        func name(_ id: AccountID) -> HTML { HTML(user: common.names[id]) }
+        var events: [HTML] = purchases.reversed().map {
+            event(
+                .tag, tr("You bought {amount} kWh", ["amount": $0.sale.kilowattHours]),
+                $0.sale.closed)
+        }
+        let record: HTML = .link("/recalls/\(common.recall.number.urlText)", tr("Public record"))
+        events.append(
+            event(
+                .warning, tr("{name} proposed a recall", ["name": name(recall.opener)]),
+                recall.opened, more: .small("\(common.recall.devices.text) · \(record)")))
+        if let id = recall.confirmer {
+            events.append(event(.cross, tr("{name} confirmed the recall", ["name": name(id)])))
+        }
+        if let id = recall.appellant {
+            events.append(event(.document, tr("{name} appealed", ["name": name(id)])))
+        }
+        if recall.status == .final { events.append(event(.check, tr("The recall became final"))) }
+        return .card(tr("What happened"), "<ol class=\"timeline\">\(events)</ol>")
+    }
+
+    private func card(_ purchase: Purchase) -> HTML {
+        let text: HTML = tr(
+            "{amount} of its {total} kWh are recalled. The invoice stays as it is.",
+            ["amount": purchase.recalled, "total": purchase.sale.kilowattHours])
+        return .card(
+            tr("Your purchase"),
+            .paragraph(text)
+                + .paragraph(
+                    .link(.sale(purchase.sale.request), tr("Open the sale, or write to the seller"))
+                ))
+    }
+
+    private func card(_ report: CheckedReport) -> HTML {
+        var shares: [(name: HTML, value: HTML)] = [
+            (tr("Covered, as reported"), .share(report.figures.total.matchedShare))
+        ]
+        if let share = report.shareToday { shares.append((tr("Covered today"), .share(share))) }
+        let standing: HTML = .notice(
+            HTML(report.standing.sentence), report.standing.verdict == .valid ? .good : .bad)
         return .card(
             tr("Your report"),
-            .paragraph(.link(report.claim.path, report.claim.subtitle)) + .paragraph(share)
-                + .notice(
-                    HTML(report.standing.sentence), report.standing.verdict == .valid ? .good : .bad
-                ))
+            .paragraph(.link(report.claim.path, report.claim.subtitle)) + .facts(shares) + standing)
     }
 
     /// Folded away, since they are against most holders' interest.
@@ -141,8 +179,8 @@ struct HoldersRecallView {
                 .recall(common.recall.number), tr("Appeal"), isPrimary: false,
                 HTML.formNumber + .hidden("choice", Procedure.appeal.rawValue)
                     + .fields([appeal.field(.note, label: tr("Reason"), isRequired: true)]))
-            return
-                "<section>\(HTML.folded(tr("Were the readings right?"), isOpen: appeal.wasSent, form))</section>"
+            let folded: HTML = .folded(tr("Were the readings right?"), isOpen: appeal.wasSent, form)
+            return "<section>\(folded)</section>"
         }
         guard recall.status == .final, common.hasRules10, mayTrade else { return .empty }
         let waiver: HTML = common.form(.replace, fixed: [.settled: "yes"]).folded(

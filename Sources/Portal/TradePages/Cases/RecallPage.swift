@@ -1,4 +1,3 @@
-import Claims
 import Client
 import FormData
 import HTTPTypes
@@ -16,6 +15,7 @@ import Workflows
 /// Handles a recall for its reviewers, its producer, its holders and the initiative.
 struct RecallPage: VisitorPage {
     private static let devicesShown: Int = 10
+    private static let purchasesChecked: Int = 20
 
     let visit: Visit
     let claims: ClaimService
@@ -80,8 +80,13 @@ struct RecallPage: VisitorPage {
     private func holdersView(_ common: RecallView, _ own: V1.RecallHolder) async throws
         -> HoldersRecallView
     {
+        let named: [DRECRange] = common.recall.recalls.flatMap(\.ranges).merged
+        let reports: [CheckedReport] = try await ClaimsPage(visit: visit, service: claims)
+            .checkedReports()
         var view: HoldersRecallView = .init(
-            common: common, own: own, reports: try await reports(hitBy: common.recall))
+            common: common, own: own,
+            reports: reports.filter { !$0.ranges.intersecting(named).isEmpty },
+            purchases: try await purchases(of: named))
         if !own.ranges.isEmpty, common.recall.pending.status == .final {
             view.available = try await ReplacementPlan(common.recall, client).given(
                 to: visitor.account
@@ -90,23 +95,19 @@ struct RecallPage: VisitorPage {
         return view
     }
 
-    /// The user's reports with a redemption that the recall concerns.
-    private func reports(hitBy recall: RecallCase) async throws -> [HoldersRecallView.Report] {
+    /// The user's latest purchases that have some of these D-RECs.
+    private func purchases(of named: [DRECRange]) async throws -> [HoldersRecallView.Purchase] {
         guard visitor.roles.contains(.trading) else { return [] }
-        let stored: [StoredClaim] = try claims.all(of: visitor.account).map(\.claim).filter(
-            \.hasReport)
-        guard !stored.isEmpty else { return [] }
-        let all: [V1.Redemption] = try await client.all(.redemptions(account: visitor.account))
-        let named: [DRECRange] = recall.recalls.flatMap(\.ranges).merged
-        return try stored.compactMap { claim in
-            guard let report: ClaimReport = try claim.folder.load(ReportFiles.report) else {
-                return nil
-            }
-            let entries: Set<UInt64> = .init(report.redemptions.map(\.entry))
-            let own: [V1.Redemption] = all.filter { entries.contains($0.entry.rawValue) }
-            guard !own.flatMap(\.ranges).merged.intersecting(named).isEmpty else { return nil }
-            return .init(claim: claim, figures: report, standing: TodaysStanding(report, own))
+        let list: ListResource<V1.Sale> = .init(SaleRecord.list, [.saleBuyer: visitor.account])
+        var found: [HoldersRecallView.Purchase] = []
+        for sale in try await client.page(list, after: nil, limit: Self.purchasesChecked).items
+        where sale.status != .cancelled {
+            guard case .openSale(let opening) = try await client.find(.entry(sale.entry))?.action
+            else { continue }
+            let recalled: UInt64 = opening.ranges.intersecting(named).kilowattHours
+            if recalled > 0 { found.append((sale, recalled)) }
         }
+        return found
     }
 
     /// Takes the replacements, and plans the report with them. The user then confirms that plan.

@@ -88,7 +88,7 @@ struct RecallView {
         ]
     }
 
-    var facts: HTML {
+    private var facts: HTML {
         let first: V1.Recall = recall.first
         let ranges: [DRECRange] = recall.recalls.flatMap(\.ranges)
         var links: [HTML] = ranges.prefix(10).map { .link("/drecs/\($0)", HTML($0.description)) }

@@ -23,8 +23,19 @@ struct ClaimsPage: VisitorPage {
         return .page(
             ClaimsView(
                 claims: try service.all(of: visitor.account), name: visitor.accountName,
-                hasFactors: service.hasFactors, form: form, now: context.clock.now
+                hasFactors: service.hasFactors, form: form, now: context.clock.now,
+                outdated: try await Set(
+                    checkedReports().filter { $0.standing.faulty > 0 }.map(\.claim.id))
             ).page)
+    }
+
+    /// The user's reports as they stand today.
+    func checkedReports() async throws -> [CheckedReport] {
+        let stored: [StoredClaim] = try service.all(of: visitor.account).map(\.claim).filter(
+            \.hasReport)
+        guard visitor.roles.contains(.trading), !stored.isEmpty else { return [] }
+        let all: [V1.Redemption] = try await client.all(.redemptions(account: visitor.account))
+        return try stored.compactMap { try CheckedReport($0, among: all) }
     }
 
     func page(_ id: String, _ form: FormState) async throws -> PortalAnswer {

@@ -17,10 +17,15 @@ struct ClaimsView {
     let hasFactors: Bool
     let form: FormState
     let now: Timestamp
+    /// The ids of the claims whose reports count energy that is no longer good.
+    var outdated: Set<String> = []
 
     var page: PortalPage {
         let rows: [[HTML]] = claims.map {
-            [.link($0.path, $0.periodText), HTML(user: $0.record.request.beneficiary), $1.badge]
+            [
+                .link($0.path, $0.periodText), HTML(user: $0.record.request.beneficiary),
+                outdated.contains($0.id) ? .status(tr("Out of date"), .bad) : $1.badge,
+            ]
         }
         let table: HTML = .table(
             tr("Reports"), [.text(tr("Period")), .text(tr("Beneficiary")), .text(tr("Status"))],

@@ -112,7 +112,8 @@ struct PendingCommand: AsyncParsableCommand {
             abstract: "Approve proposals or changes of the authorities, as a member.",
             discussion: """
                 It first shows the old and new values, as the node at --public has them. That \
-                should be your own. A range takes the open proposals that you have not approved.
+                should be your own. A range takes the open proposals that you have not approved, \
+                but no changes of the authorities.
 
                 Example: drec pending approve '#57' 60..268 --key member.key --account A3
                 """)
@@ -127,7 +128,9 @@ struct PendingCommand: AsyncParsableCommand {
                 numbers += try await self.numbers(in: String(text)).filter { !numbers.contains($0) }
             }
             guard !numbers.isEmpty else {
-                throw ClientFailure.refused("none of these proposals awaits your approval")
+                throw ClientFailure.refused(
+                    "none of these proposals awaits your approval; name a change of seats by itself"
+                )
             }
             try await PendingCommand.approve(numbers, signing, question, force: force)
         }

@@ -54,6 +54,11 @@ struct StandingCheck {
         Output.line("\(standing.sentence).\(numbers) This is the node's word, not a proof.\n")
     }
 
+    /// Users read the last line of a long report.
+    func repeatWarning() {
+        if let standing, standing.verdict != .valid { Output.line("\(standing.sentence).") }
+    }
+
     func added(to result: CanonicalJSON) -> CanonicalJSON {
         guard let standing, var members = result.object else { return result }
         members["today"] = [

@@ -77,6 +77,7 @@ struct VerifyCommand: AsyncParsableCommand {
             } else {
                 today?.tell()
                 Output.line(result.text)
+                today?.repeatWarning()
             }
             if case .failure = result { throw ExitCode(1) }
             return
@@ -91,6 +92,7 @@ struct VerifyCommand: AsyncParsableCommand {
         } else {
             today?.tell()
             report.tell()
+            today?.repeatWarning()
         }
         guard report.holds else { throw ExitCode(1) }
     }

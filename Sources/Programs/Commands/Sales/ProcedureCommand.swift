@@ -119,6 +119,12 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
         }
     }
 
+    private func ask(_ effects: Phrase) throws {
+        var question: Question = .init()
+        question.yes = yes
+        try question.ask("\(effects)", mustBeAnswered: true)
+    }
+
     private func perform(_ texts: [String: String], _ files: [DocumentFile]) async throws {
         do {
             try await signing.withBusiness { business in
@@ -126,17 +132,20 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
                     let effects = try await business.consequences(
                         of: Self.procedure, { texts[$0.rawValue] })
                 {
-                    var question: Question = Question()
-                    question.yes = yes
                     // An inspection's outcome repeats its effects.
                     if yes, Self.procedure != .publishInspection { Output.note("\(effects)") }
-                    try question.ask("\(effects)", mustBeAnswered: true)
+                    try ask(effects)
                 }
                 if Self.procedure == .replace,
                     let effects = try await business.consequences(
                         of: .replace, { texts[$0.rawValue] })
                 {
-                    try Question.show("\(effects)", isAnswered: yes)
+                    // Scripts have always replaced without --yes.
+                    if settled {
+                        try ask(effects)
+                    } else {
+                        try Question.show("\(effects)", isAnswered: yes)
+                    }
                 }
                 let outcome: Business.Outcome = try await business.perform(
                     Self.procedure, { texts[$0.rawValue] }, files: files)
@@ -149,9 +158,7 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
         } catch let invalid as InvalidRequest {
             let confirmed: String = RequestField.confirmed.rawValue
             if let effects = invalid.problems[.confirmed], texts[confirmed] == nil {
-                var question: Question = .init()
-                question.yes = false
-                try question.ask("\(effects)", mustBeAnswered: true)
+                try ask(effects)
                 return try await perform(texts.merging([confirmed: "yes"]) { $1 }, files)
             }
             let lines: [String] = RequestField.allCases.compactMap { field in

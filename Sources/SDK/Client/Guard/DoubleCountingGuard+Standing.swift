@@ -20,6 +20,9 @@ extension DoubleCountingGuard {
         let entry: LogIndex = LogIndex(action.sale)
         let sales: [V1.Sale] = try await client.first(.threads([entry]))?.sales ?? []
         guard let sale = sales.first(where: { $0.entry == entry }) else { return }
-        try await client.requireUsable(sale.ranges, refusing: [.doubted])
+        let faults: [Standing.Part] = try await client.faults(in: sale.ranges)
+        // The seller cannot cancel such a sale, and its buyer needs it to get replacements.
+        if sale.status == .paid, faults.contains(where: \.isRecalled) { return }
+        try await client.refuse(faults.filter { $0.verdict == .doubted })
     }
 }

@@ -4,7 +4,8 @@ import LedgerSchema
 package import Localization
 package import Primitives
 
-/// A node's answer to whether the energy of a proof or a report is good now, which no file can show.
+/// A node's answer to whether the energy of a proof or a report is good now, which no file can
+/// show.
 package struct TodaysStanding: Sendable {
     /// The raw values are published in JSON.
     package enum Verdict: String, Sendable {

@@ -123,7 +123,8 @@ struct PlanNote {
     private let random: [UInt8]
     private let key: PublicKey?
 
-    /// - Parameter key: hides the secret from the node, whose authority may propose the seed's block.
+    /// - Parameter key: hides the secret from the node, whose authority may propose the seed's
+    ///   block.
     init(_ plan: ProtoInspectionPlan, for key: PublicKey?) throws {
         self.plan = plan
         self.key = key

@@ -35,7 +35,15 @@ extension Business {
         }
         let earlier: [RecallCase] = RecallCase.all(
             try await client.all(.recalls(producer: producer.id)))
+        try await requireNotBarred(by: earlier.flatMap(\.recalls))
         readings.document = try await unfinishedCase(about: readings, among: earlier)
+        if let document = readings.document, let second,
+            try await !header(document).readers.contains(second)
+        {
+            throw InvalidRequest([
+                .to: Phrase("This recall is open with other readers. Withdraw it first.")
+            ])
+        }
         if readings.document == nil {
             // The sponsor reads it in order to suspend the devices.
             let readers: [AccountID?] = [producer.id, producer.sponsor, .initiative, second]
@@ -109,6 +117,32 @@ extension Business {
                     can recall.
                     """))
         }
+    }
+
+    /// The ledger would refuse a banned or barred reviewer only after its case was sent.
+    private func requireNotBarred(by earlier: [V1.Recall]) async throws {
+        if try await client.all(.attestors).contains(where: {
+            $0.account == account && $0.bannedByEntry != nil
+        }) {
+            throw ClientFailure.refused(
+                FailureReason(
+                    .reviewerNotIndependent,
+                    Phrase("{account} is banned.", ["account": "\(account)"])))
+        }
+        let own: [V1.Recall] = earlier.filter {
+            $0.confirmer != nil && [$0.opener, $0.confirmer].contains(account)
+        }
+        guard let dismissed = own.compactMap(\.dismissed).max() else { return }
+        let end: Timestamp = .init(dismissed.rawValue + Restrictions.barredSeconds)
+        guard now < end,
+            try await client.all(.parameters).contains(where: {
+                $0.parameters.rules >= 10 && $0.effective <= dismissed
+            })
+        else { return }
+        throw ClientFailure.refused(
+            FailureReason(
+                .suspendedRecently,
+                Phrase("After the dismissal, you must wait until {time} (UTC).", ["time": end])))
     }
 
     /// A recent case of this account about the same readings that nobody has decided on. An

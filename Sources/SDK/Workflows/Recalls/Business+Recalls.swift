@@ -164,6 +164,12 @@ extension Business {
         let note: String = input.words(.note, isRequired: true)
         try input.invalid.check()
         let confirmed: [V1.Recall] = recall.recalls.filter { $0.status == .confirmed }
+        let sent: Outcome = .init(
+            number: recall.number,
+            message: Phrase(
+                "The appeal is sent. The recall lapses unless the initiative upholds it in 60 days."
+            ))
+        if recall.pending.status == .appealed, recall.pending.appellant == account { return sent }
         guard !confirmed.isEmpty else { throw refusal(of: recall) }
         var actions: [ProtoRecall] = []
         for one in confirmed {
@@ -181,11 +187,7 @@ extension Business {
         }
         try await explain(note, files, about: recall)
         for action in actions { try await submit(.recall(action)) }
-        return Outcome(
-            number: recall.number,
-            message: Phrase(
-                "The appeal is sent. The recall lapses unless the initiative upholds it in 60 days."
-            ))
+        return sent
     }
 
     /// Upholds or dismisses a recall.

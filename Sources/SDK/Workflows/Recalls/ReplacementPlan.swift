@@ -54,9 +54,10 @@ package struct ReplacementPlan: Sendable {
         stock = Dictionary(grouping: lots, by: \.series).sorted { rank($0.key) < rank($1.key) }.map
         { ($0, $1[...]) }
         unpaid = debts.sorted { rank($0.series) > rank($1.series) }
-        allocate(upTo: shares(after: replaced))
+        let inEscrow: UInt64 = recall.owed - min(recall.owed, debts.flatMap(\.ranges).kilowattHours)
+        allocate(upTo: shares(after: replaced, inEscrow: inEscrow))
         // A share that fits none of its holder's debts goes to the others.
-        allocate(upTo: [:])
+        if inEscrow == 0 { allocate(upTo: [:]) }
     }
 
     /// The D-RECs that a holder gets, or all holders.
@@ -76,17 +77,22 @@ package struct ReplacementPlan: Sendable {
         return try await Holdings(of: producer, client).ranges
     }
 
-    private func shares(after replaced: [AccountID: UInt64]) -> [AccountID: UInt64] {
+    /// - Parameter inEscrow: the kWh of paid sales, whose share is kept until they are delivered.
+    private func shares(after replaced: [AccountID: UInt64], inEscrow: UInt64) -> [AccountID:
+        UInt64]
+    {
         var trial: ReplacementPlan = self
         trial.allocate(upTo: [:])
         var owed: [AccountID: UInt64] = [:]
         for debt in debts { owed[debt.holder, default: 0] += Array(debt.ranges).kilowattHours }
         let holders: [AccountID] = owed.keys.sorted()
+        let claims: [ProportionalShares.Claim] = holders.map {
+            .init(replaced: replaced[$0, default: 0], owed: owed[$0, default: 0])
+        }
+        let spare: UInt64 = min(inEscrow, trial.stock.flatMap(\.lots).kilowattHours)
         let shares: [UInt64] = ProportionalShares.divide(
-            trial.given().kilowattHours,
-            among: holders.map {
-                .init(replaced: replaced[$0, default: 0], owed: owed[$0, default: 0])
-            })
+            trial.given().kilowattHours + spare,
+            among: claims + [.init(replaced: 0, owed: inEscrow)])
         return Dictionary(uniqueKeysWithValues: zip(holders, shares))
     }
 

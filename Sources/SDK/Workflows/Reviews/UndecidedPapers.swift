@@ -59,20 +59,25 @@ struct UndecidedPapers {
         for thread in Dictionary(grouping: opened, by: \.header.thread).values.compactMap({
             DocumentThread($0)
         }) {
-            let approvals: [Review] = answers(to: thread.first.header).reviews
-            let named: DeviceRanges? = thread.first.devices()
-            let open: DeviceRanges? = named.map { named in
-                approvals.reduce(named.removing(thread.declinedDevices)) { $0.removing($1.devices) }
-            }
-            let isUntouched: Bool = approvals.isEmpty && thread.documents.count == 1
-            // A question decides nothing, so the papers stay.
-            if isUntouched || open?.count ?? 0 > 0 {
-                papers.append((thread.first, open))
-            } else if let waiting = try await Self.waiting(after: approvals, business.client) {
-                papers.append((thread.first, waiting))
-            }
+            try await add(thread, after: answers(to: thread.first.header).reviews, business.client)
         }
         papers.sort { $0.document.header.number < $1.document.header.number }
+    }
+
+    private mutating func add(
+        _ thread: DocumentThread, after approvals: [Review], _ client: NodeClient
+    ) async throws {
+        let named: DeviceRanges? = thread.first.devices()
+        let open: DeviceRanges? = named.map { named in
+            approvals.reduce(named.removing(thread.declinedDevices)) { $0.removing($1.devices) }
+        }
+        let isUntouched: Bool = approvals.isEmpty && thread.documents.count == 1
+        // A question decides nothing, so the papers stay.
+        if isUntouched || open?.count ?? 0 > 0 {
+            papers.append((thread.first, open))
+        } else if let waiting = try await Self.waiting(after: approvals, client) {
+            papers.append((thread.first, waiting))
+        }
     }
 
     /// The devices of approvals that named no first day, if their earlier energy still waits.

@@ -269,7 +269,7 @@ extension Business {
         if !parts.faults.isEmpty,
             let doubt = try await doubt(about: deal, refusing: [.frozen, .doubted])
         {
-            if sale.status == .paid, parts.faults.allSatisfy(\.isRecalled),
+            if sale.status == .paid, parts.contains(where: \.isRecalled),
                 recalls.allSatisfy({ $0.producer == deal.seller }), try await client.hasRules10()
             {
                 let advice = Phrase(
@@ -283,7 +283,10 @@ extension Business {
         if let open = recalls.first {
             return SaleWarnings(sentences: [
                 Phrase(
-                    "A reviewer holds energy of this sale to be false. Await the end of recall {number}.",
+                    """
+                    A reviewer holds energy of this sale to be false. Await the end of recall \
+                    {number}.
+                    """,
                     ["number": open.entry.urlText])
             ])
         }

@@ -47,7 +47,10 @@ struct BadNews {
             first.status == .open
                 ? tr("{name} proposes to recall {amount} kWh of {devices}.", values)
                 : tr(
-                    "<b>{amount} kWh of {devices} are recalled</b> by {name} and a second reviewer.",
+                    """
+                    <b>{amount} kWh of {devices} are recalled</b> by {name} and a second \
+                    reviewer.
+                    """,
                     values),
             HTML(first.status.explanation(until: CivilDay(Timestamp(first.value.deadline)))),
             owed > 0 ? tr("The producer still owes {amount} kWh.", ["amount": owed]) : .empty,

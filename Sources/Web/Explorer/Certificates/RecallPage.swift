@@ -44,7 +44,9 @@ struct RecallPage: Sendable {
         else { return .empty }
         var rows: [[HTML]] = []
         for holder in holders.prefix(Self.holdersShown) {
-            let amounts: [UInt64] = [holder.kilowattHours, holder.redeemed, holder.replaced]
+            let amounts: [UInt64] = [
+                holder.kilowattHours, holder.redeemed, holder.replaced, holder.waived,
+            ]
             rows.append(
                 [try await names.link(holder.account)] + amounts.map { HTML(Digits.grouped($0)) })
         }
@@ -52,7 +54,7 @@ struct RecallPage: Sendable {
             tr("Recalled kWh by holder"),
             [
                 .text(tr("Holder")), .number("kWh"), .number(tr("Redeemed")),
-                .number(tr("Replaced")),
+                .number(tr("Replaced")), .number(tr("Settled otherwise")),
             ],
             rows)
         let rest: Int = holders.count - rows.count

@@ -38,7 +38,8 @@ struct MonthlyChart {
             let found = known[month.month] ?? IssuanceRecord.Month(month: month.month)
             return Row(
                 month: month.month, generated: month.days.reduce(0, &+), limit: month.monthLimit,
-                expected: month.expected, issued: found.issued, redeemed: found.redeemed,
+                expected: month.expected, issued: found.issued - found.recalled,
+                redeemed: found.redeemed,
                 retired: found.retired)
         }
         self.device = device

@@ -273,12 +273,14 @@ struct EventSentences {
 
     private mutating func lots(_ moved: ProtoLotsMoved) async throws -> HTML {
         var created: [HTML] = []
+        // The badge is plain, since only their own page knows whether they are still good.
         for lot in moved.created {
             created.append(
                 tr(
                     "{range} {status} of {owner}",
                     [
-                        "range": HTML.link(lot.range), "status": HTML.badge(lot.status),
+                        "range": HTML.link(lot.range),
+                        "status": HTML.badge(HTML(lot.status.phrase), .plain),
                         "owner": try await link(lot.owner),
                     ]))
         }

@@ -21,8 +21,11 @@ struct ActionDraw {
 
     init() throws {
         var current = ""
-        for line in try String(contentsOf: Self.schema, encoding: .utf8).split(separator: "\n") {
-            let words = line.prefix { $0 != "/" }.split(separator: " ").map(String.init)
+        let text = try String(contentsOf: Self.schema, encoding: .utf8).split(separator: "\n").map {
+            $0.prefix { $0 != "/" }
+        }.joined(separator: " ")
+        for statement in text.split(whereSeparator: ";{}".contains) {
+            let words = statement.split(separator: " ").map(String.init)
             if ["message", "enum"].contains(words.first) { current = words[1] }
             guard let index = words.firstIndex(of: "=") else { continue }
             if index == 1 {

@@ -23,6 +23,7 @@ extension V1 {
         package let replacedKilowattHours: UInt64
         package var restrictsUntil: Timestamp?
         package var reviewerBanned: Bool?
+        package var dismissed: Timestamp?
     }
 
     /// The D-RECs of a recall, by their holders.

@@ -49,6 +49,8 @@ extension AccountTotals: Decodable {
         let months: [Month]
         let vintages: [Amounts<HoldingState, Vintage>]
         let work: Amounts<OpenWork, NoMembers>
+        let settledFrozenKilowattHours: UInt64?
+        let settledRedeemedKilowattHours: UInt64?
     }
 
     private struct Devices: Decodable { let lastReadingDay: Timestamp? }
@@ -80,6 +82,8 @@ extension AccountTotals: Decodable {
                 $0.rest.vintage, issuedWattHours: $0.rest.issuedWattHours, held: $0.amounts)
         }
         work = members.work.amounts
+        settled[.frozen] = members.settledFrozenKilowattHours
+        settled[.redeemedFrozen] = members.settledRedeemedKilowattHours
     }
 }
 
