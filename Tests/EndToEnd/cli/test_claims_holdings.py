@@ -172,6 +172,14 @@ class ClaimHoldingsTests(ClaimNetwork):
         for old, new, step in (b'"last":6', b'"last":5', "figures"), (b'"last":6', b'"last":2', "claim"):
             self.judge(zipped(self.files | {"declared.json": self.files["declared.json"].replace(old, new)}), step)
         self.drec("device", "reinstate", devices["suspect"], *self.initiative)
+        # The end of one doubt must not hide a smaller new one.
+        self.drec("device", "suspend", devices["before"], "--reason", "falseData", *self.initiative)
+        with open(self.path("earlier.zip"), "wb") as file:
+            file.write(zipped(self.files))
+        checked = self.drec("verify", file.name, "--genesis", self.path("net/genesis.json"), "--json",
+                            "--online", f"http://127.0.0.1:{self.network.public}")
+        self.assertHas(json.loads(checked.stdout)["today"], standing="doubted", kilowattHours=6, faultyKilowattHours=2)
+        self.drec("device", "reinstate", devices["before"], *self.initiative)
         self.assertHas(self.report(), eligible=10_000, leftOut=0)
 
     def test_a_device_counts_as_on_the_grid_only_from_its_connection(self):

@@ -113,7 +113,7 @@ class LinkTests(NetworkTestCase):
         cls.obstacle = cls.enter()
         print("links are " + ("proxies: " + cls.obstacle if cls.obstacle else "wires"),
               file=sys.stderr)
-        return Network(cls.folder) if cls.obstacle else WiredNetwork(cls.folder)
+        return Network(cls.folder) if cls.obstacle else WiredNetwork(cls.folder, trial_because="fixed dates")
 
     @classmethod
     def enter(cls):

@@ -28,7 +28,7 @@ class StatusTests(unittest.TestCase):
     def setUp(self):
         self.folder = processes.folder("drec status ")
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
-        self.network = Network(self.folder)
+        self.network = Network(self.folder, trial_because="the status names its unsafe settings")
         self.addCleanup(self.network.close)
         self.network.start()
         self.key = os.path.join(self.network.directory, "keys", "initiative.key")

@@ -230,9 +230,14 @@ class Pilot(Consortium):
             return [sum(lot["kilowattHours"] for lot in own if lot["standing"] == "available") for own in lots]
 
         for number in (4, 5):
-            self.act(node, f"device register --external-id plant-D{number} --capacity-kw 100 --country KEN "
-                     f"--commissioned 2024-0{number}-01 --latitude -1.{number} --longitude 36.8" + self.cheat)
-        papers = node.drec(f"document send --to {reviewers[0]} --subject Plants --devices D4..5 --note Both" + self.cheat)
+            self.act(
+                node,
+                f"device register --external-id plant-D{number} --capacity-kw 100 --country KEN "
+                f"--commissioned 2024-0{number}-01 --latitude -1.{number} --longitude 36.8" + self.cheat,
+            )
+        papers = node.drec(
+            f"document send --to {reviewers[0]} --subject Plants --devices D4..5 --note Both" + self.cheat
+        )
         node.drec(f"review approve {number_in(papers)} --from 2025-01-01" + self.auditor)
         # All of these months must lie in one year, since a replacement may not be older.
         first = 4 if self.today.month > 5 else self.today.month + 5
@@ -250,7 +255,7 @@ class Pilot(Consortium):
         self.act(node, f"recall replace {recall}" + self.cheat)
         assert usable() == [0, 3_000, 2_000]
         self.pass_days(31)
-        self.act(node, f"recall replace {recall} --settled" + small)
+        self.act(node, f"recall replace {recall} --settled --yes" + small)
         self.report_month("D5", first, 4_000)
         node.drec(f"recall replace {recall}" + large)
         assert usable() == [1_000, 6_000, 2_000]

@@ -45,8 +45,16 @@ def describe_the_plan(record):
     members += [f"body/plan/{name}: integer" for name in ("start", "end", "producer", "draws")]
 
 
+def note_the_open_recall(record):
+    """One reviewer has opened a recall of this lot."""
+    lot = record["GET /v1/lots?series=105-2025 within the hour"]["body"]["items"][11]
+    lot["standingParts"] = [{"range": "DREC105-2025-701..800", "kilowattHours": 100, "standing": "available",
+                             "use": "available", "notes": ["recallProposed"]}]
+
+
 CORRECTIONS = [
-    ("0.10.0", doubt_the_suspended_device), ("0.11.0", lapse_the_open_proposals), ("0.11.0", describe_the_plan)]
+    ("0.10.0", doubt_the_suspended_device), ("0.11.0", lapse_the_open_proposals), ("0.11.0", describe_the_plan),
+    ("0.11.0", note_the_open_recall)]
 
 
 def test_every_promise_is_kept_or_corrected():

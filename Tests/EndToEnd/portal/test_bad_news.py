@@ -30,12 +30,25 @@ class BadNewsTests(PortalWalk):
         return str(self.json(*arguments)["number"])
 
     def papers(self, reviewer, *more):
-        return self.number("document", "send", "--to", reviewer, "--subject", "Plants", "--note", "Invoices",
-                           "--devices", f"{self.ghost},{self.real}", *more, *self.owner)
+        return self.number(
+            "document",
+            "send",
+            "--to",
+            reviewer,
+            "--subject",
+            "Plants",
+            "--note",
+            "Invoices",
+            "--devices",
+            f"{self.ghost},{self.real}",
+            *more,
+            *self.owner,
+        )
 
     def report(self, name, start):
         row = f"{name},{start}T00:00+03:00,{start + datetime.timedelta(28)}T00:00+03:00,1500000"
-        self.drec("readings", "submit", self.write("month.csv", f"device,start,end,wh\n{row}\n"), *self.owner)
+        file = self.write("month.csv", f"device,start,end,wh\n{row}\n")
+        return json.loads(self.drec("readings", "submit", file, "--json", *self.owner).stdout.splitlines()[-1])
 
     def sell(self):
         """A new buyer gets 1,000 of an invented plant's 1,500 kWh. Its producer also has 1,500 real ones."""
@@ -98,6 +111,8 @@ class BadNewsTests(PortalWalk):
         for path in ("/recalls", f"/devices/{self.ghost}", f"/accounts/{self.producer}"):
             self.assertIn(f'href="/recalls/{recall}"', self.network.get(path)[1].decode())
         self.assertEqual(self.get(f"/v1/devices/{self.ghost}")["pausedByRecall"], int(recall))
+        summary = self.report("GHOST", NEXT)
+        self.assertEqual((summary["waitingWattHours"], summary["pausedByRecalls"]), (1_500_000, [int(recall)]))
 
     def test_a_ban_doubts_approved_days_until_another_reviewer_approves_them(self):
         self.sell()
@@ -129,8 +144,21 @@ class BadNewsTests(PortalWalk):
 
     def test_a_paid_sale_is_delivered_with_its_marks_and_its_proof_holds(self):
         self.sell()
-        page = self.number("project", "publish", "--name", "Ghost", "--devices", self.ghost, "--price", "20",
-                           "--currency", "EUR", "--consent", "yes", *self.owner)
+        page = self.number(
+            "project",
+            "publish",
+            "--name",
+            "Ghost",
+            "--devices",
+            self.ghost,
+            "--price",
+            "20",
+            "--currency",
+            "EUR",
+            "--consent",
+            "yes",
+            *self.owner,
+        )
         sale = self.number("sale", "request", "--project", page, "--quantity", "300", "--billing", "Acme", *self.buys)
         self.drec("sale", "accept", sale, "--invoice-number", "1", "--address", "Kisumu", "--bank", "KCB", *self.owner)
         self.drec("sale", "paid", sale, *self.buys)

@@ -90,6 +90,7 @@ class RecallWalkTests(PortalWalk):
             self.menu(page, "Reviews")
             page.click("main a:has-text('Approve 2 devices')")
             page.check(f"input[type=checkbox][value={roof}]")
+            self.assertEqual(page.input_value("[name=from]"), "2023-07-01")
             self.fill(page.locator("#decision"), note="Seen on site", **{"from": "2023-07-04"})
             if mark == "l":
                 page.check("[name=declineOthers]")

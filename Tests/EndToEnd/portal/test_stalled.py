@@ -25,7 +25,7 @@ class StalledPortalTests(unittest.TestCase):
     def setUp(self):
         folder = processes.folder("drec-stalled-")
         self.addCleanup(shutil.rmtree, folder, ignore_errors=True)
-        self.network = Network(folder, authorities=2, observers=0)
+        self.network = Network(folder, authorities=2, observers=0, trial_because="readings with fixed dates")
         self.addCleanup(self.network.close)
         self.node, self.other = self.network.nodes
         port = processes.free_port()

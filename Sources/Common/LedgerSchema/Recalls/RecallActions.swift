@@ -85,7 +85,7 @@ extension ProtoRecallStatus: Labelled {
                 The certificates stay frozen. The recall lapses unless the initiative upholds it \
                 by {day}.
                 """, day)
-        case .final: Phrase("The certificates are frozen for good. Holders can take replacements.")
+        case .final: Phrase("The certificates are frozen for good.")
         case .expired: Phrase("Nothing was frozen.")
         case .lapsed, .dismissed, .unspecified, .UNRECOGNIZED:
             Phrase("The recall freezes nothing, apart from certificates that were replaced.")

@@ -20,6 +20,9 @@ package struct DoubtedRun: Codable, Equatable, Sendable {
     }
 
     var series: SeriesID { SeriesID(project: PoolID(project), vintage: vintage) }
+    var range: DRECRange? {
+        DRECRange(series: series, first: DRECSerial(first), last: DRECSerial(last))
+    }
     var energy: Range<UInt64> { (first - 1) * WattHours.perDREC..<last * WattHours.perDREC }
 
     fileprivate var isValid: Bool {

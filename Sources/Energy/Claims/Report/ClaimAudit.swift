@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 package import Verifier
 
 /// Computes a report's files from its inputs. Writing a report and verifying it both do this.
@@ -16,6 +16,7 @@ package struct ClaimAudit {
     private var lastRange: DRECRange?
     private var hashes: [UInt8]
     private var currentAt: UInt64?
+    private var provedFaults: [DRECRange] = []
     private var heads: [(height: UInt64, time: Timestamp)] = []
 
     /// - Throws: ``ClaimFailure``, and the reader's errors.
@@ -43,6 +44,9 @@ package struct ClaimAudit {
         tally.doubted = declared.doubted ?? []
         hashes = Digest.sha256(bytes).bytes
     }
+
+    /// After a run, the D-RECs that the report does not count. They may overlap.
+    package var leftOut: [DRECRange] { provedFaults + tally.doubted.compactMap(\.range) }
 
     /// - Parameter output: gets the computed files one after the other, `hours.csv` in many chunks.
     package mutating func run(
@@ -98,6 +102,7 @@ package struct ClaimAudit {
             throw repeated
         }
         lastRange = statement.ranges.last
+        provedFaults += statement.standing.flatMap(\.parts).filter(\.verdict.isFault).map(\.range)
         used.formUnion(statement.sources.map(\.device))
         return try tally.add(statement, devices)
     }

@@ -14,7 +14,11 @@ struct IssuanceView {
     /// Withdrawals, reservations and unchecked rows each move the number that is finally issued.
     private var isExact: Bool {
         found.counts[.unchecked] == nil && found.corrections.before == 0
-            && !found.issuance.hasReservations && found.issuance.waitingWattHours == nil
+            && !found.issuance.hasReservations && !needsApproval
+    }
+
+    private var needsApproval: Bool {
+        found.issuance.waitingWattHours != found.issuance.pausedWattHours
     }
 
     var html: HTML {
@@ -22,7 +26,7 @@ struct IssuanceView {
             guard let count = found.counts[outcome].map(HTML.init(count:)) else { return nil }
             return (outcome.label, outcome == .refused ? .link("#problems", count) : count)
         }
-        let isLowerBound = found.counts[.unchecked] != nil || found.issuance.waitingWattHours != nil
+        let isLowerBound = found.counts[.unchecked] != nil || needsApproval
         let sign = isLowerBound ? "≥ " : isExact ? "" : "≈ "
         return """
             <section class="sticky stack"><div><h2>\(tr("What will be issued"))</h2>
@@ -43,7 +47,7 @@ struct IssuanceView {
         if found.issuance.hasReservations {
             sentences.append(tr("Reserved energy is issued to its buyer."))
         }
-        if found.issuance.waitingWattHours != nil {
+        if needsApproval {
             sentences.append(
                 tr("Beyond a small allowance, energy waits until a reviewer approves its device."))
         }
@@ -63,12 +67,14 @@ struct IssuanceView {
         }
         if let period = found.period { facts.append((tr("Period"), HTML(days: period))) }
         facts.append((tr("Devices"), HTML(count: found.matchedDevices)))
+        let paused: UInt64 = issued.pausedWattHours ?? 0
         let energies = [
             (tr("Generation"), issued.wattHours),
             (tr("From earlier readings"), issued.broughtForward),
             (tr("Carried forward"), issued.carriedForward),
             (tr("Issued after a check"), issued.heldWattHours),
-            (tr("Needs an approval"), issued.waitingWattHours ?? 0),
+            (tr("Needs an approval"), (issued.waitingWattHours ?? 0) - paused),
+            (tr("Paused by a recall"), paused),
         ]
         facts += energies.filter { $1 > 0 }.map { ($0, "\(decimal: $1.thousandth)\u{A0}kWh") }
         if found.corrections.before > 0 {

@@ -40,7 +40,7 @@ struct HoldersRecallView {
             body: common.form.notice
                 + .split(
                     step.html + timeline + otherSteps,
-                    aside: "<div class=\"stack amounts\">\(cards)</div>"))
+                    aside: "<div><div class=\"stack\">\(cards)</div></div>"))
     }
 
     private var step: SaleView.Step {
@@ -111,10 +111,10 @@ struct HoldersRecallView {
         if let waived = own.waivedKilowattHours, waived > 0 {
             rows.append((tr("Settled otherwise"), energy(waived)))
         }
-        rows.append((tr("Owed to you"), "<b>\(energy(owed))</b>"))
+
         return .card(
             tr("What you are owed"), note: tr("A recall gives you certificates, not money."),
-            .facts(rows))
+            .amounts(rows, total: (tr("Owed to you"), energy(owed))))
     }
 
     private var timeline: HTML {
@@ -167,7 +167,8 @@ struct HoldersRecallView {
             HTML(report.standing.sentence), report.standing.verdict == .valid ? .good : .bad)
         return .card(
             tr("Your report"),
-            .paragraph(.link(report.claim.path, report.claim.subtitle)) + .facts(shares) + standing)
+            .paragraph(.link(report.claim.path, report.claim.subtitle)) + .amounts(shares)
+                + standing)
     }
 
     /// Folded away, since they are against most holders' interest.

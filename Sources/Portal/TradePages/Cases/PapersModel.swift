@@ -39,6 +39,33 @@ struct PapersModel {
         findings[device.id] != nil || flagged.contains(device.id)
     }
 
+    /// The first day with energy of the shown devices that wait, if the usual first day would leave
+    /// it out. What a paused device has reported is under suspicion, so nothing is proposed for it.
+    var proposedFirstDay: Timestamp? {
+        guard devices.allSatisfy({ $0.pausedByRecall == nil }), let day = earlyDays.min() else {
+            return nil
+        }
+        // One day holds for all devices, and must not shorten any approval.
+        return devices.map(Self.usualFirstDay).reduce(day, min)
+    }
+
+    var earlyDays: [Timestamp] {
+        shown.filter { $0.waitingWattHours != nil }.flatMap { device in
+            months[device.id, default: []].compactMap { month -> Timestamp? in
+                guard let index = month.dayWattHours.firstIndex(where: { $0 > 0 }) else {
+                    return nil
+                }
+                let day: Timestamp = .init(
+                    month.month.start.rawValue + UInt64(index) * Timestamp.secondsPerDay)
+                return day < Self.usualFirstDay(of: device) ? day : nil
+            }
+        }
+    }
+
+    private static func usualFirstDay(of device: V1.Device) -> Timestamp {
+        CivilDay(device.coverage?.firstDay ?? device.registered).start
+    }
+
     static func load(
         _ thread: DocumentThread, _ named: DeviceRanges, flagged: [DeviceID], _ client: NodeClient
     ) async throws -> PapersModel {

@@ -135,7 +135,10 @@ struct PapersView {
     }
 
     private var decision: HTML {
-        let approve: ProcedureForm = ProcedureForm(.approve, at: path, form)
+        var approve: ProcedureForm = .init(.approve, at: path, form)
+        if !approve.wasSent, let day = model.proposedFirstDay {
+            approve.defaults[.from] = String("\(day)".prefix { $0 != "T" })
+        }
         let warning: HTML = earlyReadings
         let others: HTML = model.devices.count > 1 ? approve.optional(.declineOthers) : .empty
         let terms: HTML = .folded(
@@ -167,24 +170,20 @@ struct PapersView {
 
     /// By default an approval leaves out the readings before a device's registration.
     private var earlyReadings: HTML {
-        let early: [CivilMonth] = model.shown.filter { $0.waitingWattHours != nil }.flatMap {
-            device in
-            (model.months[device.id] ?? []).filter { month in
-                let day: Int = month.dayWattHours.firstIndex { $0 > 0 } ?? month.dayWattHours.count
-                let end: UInt64 =
-                    month.month.start.rawValue + UInt64(day + 1) * Timestamp.secondsPerDay
-                return month.wattHours > 0
-                    && end <= (device.coverage?.firstDay ?? device.registered).rawValue
-            }.map(\.month)
+        guard let day = model.earlyDays.min() else { return .empty }
+        guard model.proposedFirstDay == nil else {
+            return .notice(
+                tr(
+                    "The readings begin on {day}. Check that the papers cover that time.",
+                    ["day": CivilDay(day)]), .waiting)
         }
-        guard let month = early.min() else { return .empty }
         return .notice(
             tr(
                 """
                 Some readings precede the first day, at least since {month}. Set an earlier first \
                 day to cover them.
                 """,
-                ["month": month]), .waiting)
+                ["month": CivilMonth(day)]), .waiting)
     }
 
     private var revocation: HTML {

@@ -22,7 +22,7 @@ struct CheckedReport {
         self.claim = claim
         figures = report
         ranges = own.flatMap(\.ranges).merged
-        standing = TodaysStanding(report, own)
+        standing = try TodaysStanding(report, own, in: claim.folder)
     }
 
     /// The covered thousandths without the faulty energy. Nil if only a new plan can tell, because
@@ -34,5 +34,20 @@ struct CheckedReport {
         let left: Int = max(
             0, figures.eligible - Int(clamping: standing.faulty * WattHours.perDREC))
         return figures.total.share(min(figures.total.matched, left))
+    }
+}
+
+extension TodaysStanding {
+    init(_ report: ClaimReport, _ redemptions: [V1.Redemption], in folder: ClaimFolder) throws {
+        let amount: UInt64 = .init(clamping: report.leftOut) / WattHours.perDREC
+        var leftOut: [DRECRange] = try folder.load(ClaimFolder.leftOutName) ?? []
+        if leftOut.kilowattHours != amount {
+            // 0.11.0 kept only the amount. Recalls last longest, so they are taken first.
+            let faults: [Standing.Part] = redemptions.flatMap(\.parts).faults
+            let ordered: [Standing.Part] =
+                faults.filter(\.isRecalled) + faults.filter { !$0.isRecalled }
+            leftOut = ordered.map(\.range).first(kilowattHours: amount).merged
+        }
+        self.init(report, redemptions, leftOut: leftOut)
     }
 }

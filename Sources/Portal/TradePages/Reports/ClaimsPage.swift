@@ -48,7 +48,7 @@ struct ClaimsPage: VisitorPage {
         {
             let redeemed: [V1.Redemption] = try await report.redemptions(
                 of: visitor.account, client)
-            let standing: TodaysStanding = .init(report, redeemed)
+            let standing: TodaysStanding = try .init(report, redeemed, in: claim.folder)
             let warnings: [Phrase] =
                 try await replacement(of: report) + warnings(about: standing)
                 + claim.folder.reportWarnings()

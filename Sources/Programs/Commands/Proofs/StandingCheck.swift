@@ -21,13 +21,15 @@ struct StandingCheck {
         recalls = try await client.recalls(of: parts).map(\.entry)
     }
 
-    init(_ report: ClaimReport, at url: String?, genesis: [UInt8]) async throws {
+    init(_ report: ClaimReport, leftOut: [DRECRange], at url: String?, genesis: [UInt8])
+        async throws
+    {
         guard let client = try await Self.client(url, genesis) else { return }
         var redemptions: [V1.Redemption] = []
         for one in report.redemptions {
             redemptions.append(try await client.get(.redemption(LogIndex(one.entry))))
         }
-        standing = TodaysStanding(report, redemptions)
+        standing = TodaysStanding(report, redemptions, leftOut: leftOut)
         guard standing?.verdict != .valid else { return }
         recalls = try await client.recalls(of: redemptions.flatMap(\.parts)).map(\.entry)
     }

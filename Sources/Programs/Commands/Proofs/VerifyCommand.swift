@@ -67,10 +67,14 @@ struct VerifyCommand: AsyncParsableCommand {
         let bytes = try KeyFile.readStart(of: file, count: ProofFile.byteLimit + 1)
         let founding = try KeyFile.readStart(of: genesis, count: FoundingDocument.byteLimit + 1)
         guard !bytes.starts(with: "PK".utf8) else {
-            let result = ReportCheck.verify(file, genesis: founding, demands: demands)
+            var leftOut: [DRECRange] = []
+            let result = ReportCheck.verify(file, genesis: founding, demands: demands) {
+                leftOut = $0
+            }
             var today: StandingCheck?
             if case .success(let report) = result {
-                today = try await StandingCheck(report, at: online, genesis: founding)
+                today = try await StandingCheck(
+                    report, leftOut: leftOut, at: online, genesis: founding)
             }
             if json {
                 Output.json(try today?.added(to: result.json()) ?? result.json())

@@ -99,6 +99,7 @@ struct ReadPrinter: RowPrinter {
 
     func summarise(_ totals: ReadTotals, of read: ReadSummary, replaces: Bool) {
         let file: ReadFile = read.reads
+        let recalls: [CanonicalJSON] = totals.pausingRecalls.map { .unsigned($0.rawValue) }
         let held = totals.heldForReview + totals.heldForAttestors
         let waiting = totals.stillHeld.values.reduce(totals.stillUnattested) { $0 + $1.rows }
         row(
@@ -112,6 +113,7 @@ struct ReadPrinter: RowPrinter {
                 "held": held > 0 ? .integer(Int64(held)) : .none,
                 "waitingWattHours": totals.waitingWattHours > 0
                     ? .unsigned(totals.waitingWattHours) : .none,
+                "pausedByRecalls": recalls.isEmpty ? .none : .array(recalls),
                 "knownHeld": waiting > 0 ? .integer(Int64(waiting)) : .none,
             ])
     }
@@ -144,6 +146,9 @@ struct ReadPrinter: RowPrinter {
             text +=
                 "\n\(totals.waitingWattHours) Wh are issued once a reviewer approves the devices. "
                 + "Send their papers with: drec document send"
+        }
+        for number in totals.pausingRecalls.map(\.rawValue) {
+            text += "\nA recall pauses some of your devices. See: drec recall show \(number)"
         }
         if !replaces, totals.hasReplaceable {
             text += "\n--replace records rows in place of others of the same time"

@@ -18,6 +18,8 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
 
     /// Energy that no approval covers, of which an allowance may issue a little. Nil for none.
     package var waitingWattHours: UInt64?
+    /// The part of it whose devices a recall pauses.
+    package var pausedWattHours: UInt64?
 
     package init() {}
 
@@ -31,7 +33,12 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
         sum.heldWattHours += right.heldWattHours
         sum.hasReservations = left.hasReservations || right.hasReservations
         if let waiting = right.waitingWattHours { sum.add(waiting: waiting) }
+        if let paused = right.pausedWattHours { sum.add(paused: paused) }
         return sum
+    }
+
+    fileprivate mutating func add(paused energy: UInt64) {
+        pausedWattHours = (pausedWattHours ?? 0) + energy
     }
 
     fileprivate mutating func add(waiting energy: UInt64) {
@@ -132,6 +139,7 @@ extension ReadForecast {
         for (pool, energy) in pools {
             if pool.grade == nil || pool.grade == .declared && needsApprovals {
                 result.add(waiting: energy)
+                if pool.grade == nil { result.add(paused: energy) }
                 continue
             }
             let open: UInt64 =

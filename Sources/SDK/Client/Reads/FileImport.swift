@@ -78,6 +78,9 @@ package struct FileImport {
         if let failure { throw failure }
         // The file is recorded, so a failure here must not make its sender repeat it.
         totals.issuedAfterWaiting = (try? await idle.first?.issueReady(after: totals)) ?? 0
+        if totals.waitingForApproval > 0, let recalls = try? await idle.first?.pausingRecalls() {
+            totals.pausingRecalls = recalls
+        }
         return totals
     }
 

@@ -43,6 +43,8 @@ package struct ReadTotals: Sendable {
     package internal(set) var waitingWattHours: UInt64 = 0
     /// The Wh of earlier submissions that an approval covers by now.
     package internal(set) var issuedAfterWaiting: UInt64 = 0
+    /// If rows wait: the recalls that pause devices of the account.
+    package internal(set) var pausingRecalls: [LogIndex] = []
     package internal(set) var known = 0
     /// Known rows that an earlier import left pending a review, by their entry.
     package internal(set) var stillHeld: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]

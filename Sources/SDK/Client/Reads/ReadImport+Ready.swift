@@ -7,6 +7,16 @@ extension ReadImport {
     /// Rows before an approval's first day wait for good, and must not slow down every import.
     private static let readyEntries: Int = 20
 
+    func pausingRecalls() async throws -> [LogIndex] {
+        var named: Set<DeviceID> = []
+        for recall in try await signer.client.all(.recalls(producer: signer.account))
+        where recall.status == .open || recall.status.isInForce {
+            named.formUnion(DeviceRanges(kept: recall.devices).devices)
+        }
+        let devices: [DeviceID: V1.Device] = try await signer.client.devices(named.sorted())
+        return Set(devices.values.compactMap(\.pausedByRecall)).sorted()
+    }
+
     /// Issues the account's latest rows that waited and are covered now, for instance because their
     /// reviewer or device was reinstated. Deferred and released readings are left to `drec issue`,
     /// which released scripts run themselves.

@@ -49,6 +49,7 @@ package struct ClaimFolder: Codable, Sendable {
     package func reportWarnings() throws -> [Phrase] { try load(Self.warningsName) ?? [] }
 
     static let warningsName: String = "warnings.json"
+    package static let leftOutName: String = "left-out.json"
 
     /// Keeps a claim that is redeemed or reported, so that a later one restates it.
     package func keep(_ file: ClaimFile) throws {

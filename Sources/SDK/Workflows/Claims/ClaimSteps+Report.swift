@@ -111,6 +111,7 @@ extension ClaimSteps {
             current = name
         }
         try writer.finish()
+        if report.leftOut > 0 { try folder.save(audit.leftOut.merged, as: ClaimFolder.leftOutName) }
         return report
     }
 

@@ -1,11 +1,16 @@
 package import Claims
 package import Intake
-import Primitives
+import LedgerSchema
+package import Primitives
 package import Verifier
 
 /// Verifies a report's ZIP file offline.
 package enum ReportCheck {
-    package static func verify(_ path: String, genesis: [UInt8], demands: ProofCheck.Demands)
+    /// - Parameter leftOut: gets the D-RECs that the report does not count.
+    package static func verify(
+        _ path: String, genesis: [UInt8], demands: ProofCheck.Demands,
+        leftOut: ([DRECRange]) -> Void = { _ in }
+    )
         -> Result<ClaimReport, ClaimFailure>
     {
         do {
@@ -24,6 +29,7 @@ package enum ReportCheck {
                     changed.insert(name)
                 }
             }
+            leftOut(audit.leftOut.merged)
             let wrong: String? = ReportFiles.computed.first {
                 changed.contains($0) || lengths[$0, default: 0] != outputs.byteCount(of: $0)
             }

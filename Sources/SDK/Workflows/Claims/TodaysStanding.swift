@@ -23,27 +23,20 @@ package struct TodaysStanding: Sendable {
     /// Whether a newer report has taken its place.
     package private(set) var isRestated: Bool = false
 
-    /// - Parameter leftOut: faulty kWh that the file does not count. The worst faults last longest,
-    ///   so they are taken to be those.
-    package init(_ parts: [Standing.Part], leftOut: UInt64 = 0) {
-        var known: UInt64 = leftOut
-        func new(_ faults: [Standing.Part]) -> UInt64 {
-            let old: UInt64 = min(known, faults.kilowattHours)
-            known -= old
-            return faults.kilowattHours - old
+    /// - Parameter leftOut: the D-RECs that the file does not count, merged.
+    package init(_ parts: [Standing.Part], leftOut: [DRECRange] = []) {
+        func counted(where test: (Standing.Part) -> Bool) -> UInt64 {
+            parts.filter(test).map(\.range).merged.subtracting(leftOut).kilowattHours
         }
-        total = parts.kilowattHours - min(parts.kilowattHours, leftOut)
-        recalled = new(parts.filter(\.isRecalled))
-        void = new(parts.faults.filter { !$0.isRecalled && $0.verdict != .doubted })
-        doubted = new(parts.filter { $0.verdict == .doubted })
-        questioned =
-            parts.filter { !$0.verdict.isFault && $0.notes.contains(.recallProposed) }.kilowattHours
+        total = counted { _ in true }
+        recalled = counted(where: \.isRecalled)
+        void = counted { $0.verdict.isFault && !$0.isRecalled && $0.verdict != .doubted }
+        doubted = counted { $0.verdict == .doubted && !$0.isRecalled }
+        questioned = counted { !$0.verdict.isFault && $0.notes.contains(.recallProposed) }
     }
 
-    package init(_ report: ClaimReport, _ redemptions: [V1.Redemption]) {
-        self.init(
-            redemptions.flatMap(\.parts),
-            leftOut: UInt64(clamping: report.leftOut) / WattHours.perDREC)
+    package init(_ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange]) {
+        self.init(redemptions.flatMap(\.parts), leftOut: leftOut)
         isRestated = redemptions.compactMap(\.restatements).joined().contains {
             $0.claim.hex == report.claim
         }

@@ -165,12 +165,14 @@ async function check() {
     const start = performance.now();
     const { archive, bytes } = chosen.proof;
     const genesisBytes = chosen.genesis.bytes;
-    const report = archive ? await checkWithProgress(archive, demands, number)
+    let counted = null;
+    const report = archive
+      ? await checkWithProgress(archive, demands, number, (parts) => { counted = parts; })
       : await checkProof(bytes, genesisBytes, demands);
     const milliseconds = performance.now() - start;
     const sources = facts(await sourceFacts(milliseconds, demands));
-    const today = !report.holds ? []
-      : await todaysStanding(report, hex((await readGenesis(genesisBytes)).network), isSaved);
+    const today = !report.holds ? [] : await todaysStanding(
+      { ...report, counted }, hex((await readGenesis(genesisBytes)).network), isSaved);
     // What was chosen meanwhile has a report of its own.
     if (number !== latest) return;
     if (archive) {
@@ -193,11 +195,11 @@ async function check() {
  * Checks a report, and abandons it once check `number` is no longer the latest.
  * @type {(file: File, demands: object, number: number) => Promise<object>}
  */
-function checkWithProgress(file, demands, number) {
+function checkWithProgress(file, demands, number, onCounted) {
   const bar = element("progress", { value: "0", "aria-label": tr("Checking …") });
   byId("state").append(bar);
   return checkReport({
-    file, demands, genesisBytes: chosen.genesis.bytes,
+    file, demands, onCounted, genesisBytes: chosen.genesis.bytes,
     templateOf: (format) => textOf(fromBase64(byId(`report-template-${format}`).textContent)),
     progress(fraction) {
       if (number !== latest) throw new Error("another file was chosen");

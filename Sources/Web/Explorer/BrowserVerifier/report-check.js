@@ -22,6 +22,7 @@ import { memberBytes, memberChunks, readZip } from "./zip.js";
  * @property {object} demands on each proof, as for `checkProof`
  * @property {(format: number) => string} templateOf report.html
  * @property {(fraction: number) => void} progress may throw to abandon the check
+ * @property {(parts: {range: object}[]) => void} [onCounted] gets the D-RECs that the report counts
  *
  * @typedef {ReportRequest & {members: Map<string, Member>, proofs: {kind: string, name: string}[],
  *   id: string, claim: Claim, markets: Market[], declared: Declared, hashes: string[],
@@ -222,5 +223,6 @@ export async function checkReport(request) {
       return { holds: false, failedStep: line.step, reason: line.detail, steps, report: null };
     }
   }
+  run.onCounted?.(run.parts.counted);
   return { holds: true, failedStep: null, reason: null, steps, report: run.report };
 }

@@ -68,6 +68,8 @@ export class ProofParts {
   /** @type {Map<string, {run: string, id: string}>} */
   retirements = new Map();
   wattHours = 0;
+  /** @type {{range: object}[]} The D-RECs that are not left out, ascending. */
+  counted = [];
   /** @type {{account: bigint, height: bigint, redemptions: Set<bigint>} | undefined} */
   record;
   #devicesWithReadings = new Set();
@@ -178,6 +180,7 @@ export class ProofParts {
     const series = `DREC${replay.ranges[0].project}-${replay.ranges[0].vintage}`;
     const valid = standingPartsOf(replay).parts.filter(({ verdict }) => !FAULTS.includes(verdict))
       .flatMap((part) => this.#withoutDoubted(part.range).map((range) => ({ ...part, range })));
+    for (const { range } of valid) this.counted.push({ range });
     const placementsOf = spansMeeting(replay.backed);
     return meetings(valid, replay.holdings).flatMap(({ one: { notes }, other: lot, range }) => {
       const energy = spanOf(range);

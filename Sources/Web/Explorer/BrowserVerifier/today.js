@@ -1,8 +1,11 @@
 // Asks the page's own node whether the energy of a proof or a report is still good.
 import { element, energyOf } from "./page-parts.js";
+import { isBefore, meetings } from "./ranges.js";
 import { tr } from "./words.js";
 
-/** @typedef {{kilowattHours: number, standing: string, notes: string[]}} TodaysPart */
+/**
+ * @typedef {{range: string, kilowattHours: number, standing: string, notes: string[]}} TodaysPart
+ */
 
 /** @type {(path: string) => Promise<any>} */
 async function askNode(path) {
@@ -28,13 +31,27 @@ async function todaysParts(range) {
 }
 
 /**
- * The verdict and its headline, as `drec verify --online` finds them.
- * @type {(parts: TodaysPart[], leftOut: number, isRestated: boolean) => string[]}
+ * The kWh of some parts, as far as a report counts them. A proof counts all.
+ * @type {(parts: TodaysPart[], inReport: {range: object}[] | null) => number}
  */
-function todaysVerdict(parts, leftOut, isRestated) {
+function countedEnergy(parts, inReport) {
+  if (!inReport) return parts.reduce((all, part) => all + Number(part.kilowattHours), 0);
+  const parsed = parts.map(({ range }) => {
+    const [project, vintage, first, last = first] = range.match(/\d+/g).map(BigInt);
+    return { range: { project, vintage, first, last } };
+  });
+  parsed.sort((one, other) => (isBefore(one.range, other.range) ? -1 : 1));
+  return meetings(parsed, inReport)
+    .reduce((all, { range }) => all + Number(range.last - range.first) + 1, 0);
+}
+
+/**
+ * The verdict and its headline, as `drec verify --online` finds them.
+ * @type {(parts: TodaysPart[], inReport: object[] | null, isRestated: boolean) => string[]}
+ */
+function todaysVerdict(parts, inReport, isRestated) {
   /** @type {(test: (part: TodaysPart) => boolean) => number} */
-  const counted = (test) => parts.filter(test)
-    .reduce((all, part) => all + Number(part.kilowattHours), 0) - leftOut;
+  const counted = (test) => countedEnergy(parts.filter(test), inReport);
   const total = counted(() => true);
   let amount = counted(({ notes }) => notes.includes("recalled") || notes.includes("recallOpen"));
   if (amount > 0) {
@@ -54,7 +71,7 @@ function todaysVerdict(parts, leftOut, isRestated) {
 }
 
 /** @type {(result: any, network: string) => Promise<string[]>} */
-async function askForVerdict({ statement, report }, network) {
+async function askForVerdict({ statement, report, counted }, network) {
   const status = await askNode("/v1/status");
   if (status.network.hash !== network || !status.ready) throw new Error("this node cannot tell");
   const parts = [];
@@ -65,7 +82,7 @@ async function askForVerdict({ statement, report }, network) {
     parts.push(redemption.standingParts);
     isRestated ||= (redemption.restatements ?? []).some(({ claim }) => claim === report.claim);
   }
-  return todaysVerdict(parts.flat(), Math.floor((report?.leftOut ?? 0) / 1000), isRestated);
+  return todaysVerdict(parts.flat(), counted, isRestated);
 }
 
 /**

@@ -29,7 +29,7 @@ extension VerifierPage {
             <p class="lead" id="about">\(about)</p>
             <noscript><p>\(withoutScript)</p></noscript>
             \(inputs)
-            <div id="today" role="status"></div>
+            <div id="today" aria-live="polite"></div>
             <div id="state" role="status"></div>
             <div id="result"></div>
             </main>

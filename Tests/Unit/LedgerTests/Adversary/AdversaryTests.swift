@@ -20,6 +20,25 @@ struct AdversaryTests {
             ]), "\(accepted)")
     }
 
+    @Test(
+        "Alone, it restricts for a week, vouches for no shell and blocks no vote",
+        arguments: [9, 10])
+    func alone(rules: UInt64) throws {
+        let start = try LoneAdversaryStory(rules: rules)
+        var faults: Set<LoneAdversaryStory.Fault> = []
+        var restrictions = 0
+        for seed in TestTier.seeds(60, quick: 30, large: 2_000) where faults.count < 3 {
+            var story = start
+            try story.play(seed: seed)
+            #expect(rules == 9 || story.faults == [], "seed \(seed)")
+            faults.formUnion(story.faults)
+            restrictions += story.restrictedTimes.count
+        }
+        #expect(restrictions > 0)
+        #expect(
+            faults == (rules == 9 ? [.restrictedTooLong, .shellApproved, .membersBlocked] : []))
+    }
+
     @Test("Under rules 9 it does both")
     func olderRules() throws {
         let start = try AdversaryStory(rules: 9)
