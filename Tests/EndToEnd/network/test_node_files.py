@@ -118,6 +118,9 @@ class FileTests(unittest.TestCase):
         inspected = self.inspect("--replay")
         self.assertEqual(inspected.returncode, 2, inspected.stdout)
         self.assertIn(f"lost        blocks {end + 1} to {voted}", inspected.stdout)
+        # SQLite would apply a log of the older file to the restored one.
+        log = self.chain + "-wal"
+        self.assertFalse(os.path.exists(log) and os.path.getsize(log))
 
         # The newest copy is welcome; and the older one by the operator's word.
         shutil.copy(newest, self.chain)

@@ -60,6 +60,8 @@ extension ChainStore {
     ///
     /// - Throws: ``StoreError``.
     package func keepLog() throws {
+        // Opening a file writes to a new log, which would damage a copy restored in its place.
+        if wasOneFile { return try moveLog() }
         try mapping {
             try pool.writeWithoutTransaction { db in
                 try db.execute(sql: "PRAGMA journal_size_limit = -1")
@@ -68,6 +70,13 @@ extension ChainStore {
                     db.sqliteConnection, nil, SQLITE_FCNTL_PERSIST_WAL, &isKept)
             }
         }
+    }
+
+    static func hasLog(_ path: String) throws -> Bool {
+        let log: String = URL(filePath: path).resolvingSymlinksInPath().path + "-wal"
+        guard FileManager.default.fileExists(atPath: log) else { return false }
+        return try (FileManager.default.attributesOfItem(atPath: log)[.size] as? NSNumber)?.intValue
+            != 0
     }
 
     private func keepsLog(_ db: Database) -> Bool {

@@ -14,6 +14,8 @@ package struct ChainStore: Sendable {
     package let base: FinalHeader?
     /// Whether commits wait for the disk.
     let isDurable: Bool
+    /// Whether the file had no write-ahead log when it was opened for writing.
+    private(set) var wasOneFile: Bool = false
     /// From which proofs are made.
     package let proofTree = ProofTree()
 
@@ -30,6 +32,7 @@ package struct ChainStore: Sendable {
     ) throws {
         let exists = FileManager.default.fileExists(atPath: path)
         isDurable = durable
+        wasOneFile = try exists && !ChainStore.hasLog(path)
         guard creating || exists else { throw StoreError.missing(path) }
         guard !creating || !exists else { throw StoreError.exists(path) }
         do {
