@@ -113,7 +113,10 @@ class StatusTests(unittest.TestCase):
         for node in (other, observer):
             self.assertEqual(node.stop(), 0)
         mend = [self.damage(other, self.ADDED), self.damage(observer, self.REMOVED)]
-        self.network.start(other, observer)
+        # A node that finds the damage at once never gets ready.
+        for node in (other, observer):
+            node.start()
+            poll(node.account, node.status)
         self.register(north)
         height = north.height()
         for node in (other, observer):
