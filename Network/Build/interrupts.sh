@@ -59,7 +59,9 @@ exec {script_stderr}>&2
 exit_on_signal() {
     trap '' INT TERM HUP
     stop_descendants
-    [ "$1" -ne 130 ] || printf '\n%s\n' "$interrupt_message" >&"$script_stderr"
+    if [ "$1" -eq 130 ] && [ -n "$interrupt_message" ]; then
+        printf '\n%s\n' "$interrupt_message" >&"$script_stderr"
+    fi
     exit "$1"
 }
 trap 'exit_on_signal 130' INT

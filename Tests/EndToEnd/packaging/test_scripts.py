@@ -94,6 +94,9 @@ def test_ctrl_c_in_the_demo_stops_its_nodes(folder):
                            text=True, start_new_session=True)
     assert any("registers an aggregator" in line for line in demo.stdout)
     assert len(running_in(folder)) > 5
+    # Bash can lose a signal while it starts a pipeline, so the signal comes while a command waits for the nodes.
+    assert any("$ drec account register" in line for line in demo.stdout)
+    poll("the command has begun", lambda: list(folder.glob("*/net/keys/*buyer.key")))
     os.killpg(demo.pid, signal.SIGINT)
     demo.wait(timeout=PATIENCE)
     assert (demo.returncode, running_in(folder), os.listdir(folder)) == (130, [], [])
