@@ -449,7 +449,7 @@ package.targets += [
     support("ListedGateway", uses: ["Gateway", "Ledger", "LedgerSchema", "Primitives", "Wire"]),
     support("Mutations"),
     support("PageText"),
-    support("SampleNetworks", uses: ["Ledger", "Primitives", "Wire", protobuf]),
+    support("SampleNetworks", uses: ["Ledger", "Mutations", "Primitives", "Wire", protobuf]),
     // Has no tests, but needs `@testable`. Each target of pages has its own tests, so that an
     // edit to a page recompiles few of them.
     tests(

@@ -16,14 +16,15 @@ publish_page() {
 }
 
 tell_market() {
-    local page sale
+    local page sale school_page
     step "The developer presents its projects"
     if [ "$data" != "$root/Network/Sample" ]; then
         publish_page "Village Solar" D1 "The first device of your data."
         return
     fi
     publish_page "Tanke Hill Girls School" D7 "Lights, pumps and a computer room." \
-        --place Ilorin --people-served 640 --goals 4,5,7 --price 28 --currency USD
+        --place Ilorin --people-served 640 --goals 4,5,7 --price 28 --irec-price 32 --currency USD
+    school_page=$made
     publish_page "Farms and Dairy" D11..12 "Solar power chills milk and pumps water, in place of diesel." \
         --people-served 900 --goals 2,7
     publish_page "Lomeri Village Mini-Grid" D2 "Power for 310 homes, a clinic and a mill." \
@@ -36,6 +37,7 @@ tell_market() {
         "${developer[@]}"
     say sale paid "$sale" "${buyer[@]}"
     say sale deliver "$sale" "${developer[@]}"
-    step "A second request waits for you: log in as the developer"
+    tell_irec "$school_page"
+    step "Another request waits for you: log in as the developer"
     say sale request --project "$page" --quantity 500 --price 22 --billing "Blue Lake Foods" "${buyer[@]}"
 }

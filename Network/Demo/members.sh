@@ -19,14 +19,15 @@ tell_first_day() {
     register --kind metering-operator --name "Garden State Meters" --country USA \
         --new-key "$net/keys/operator.key" "${initiative[@]}"
     operator=(--account "$registered" --key "$net/keys/operator.key")
-    register --kind registry --name "Certificate Registry" --country USA \
+    register --kind registry --name "Example Registry" --country USA \
         --new-key "$net/keys/registrar.key" "${initiative[@]}"
     registrar=(--account "$registered" --key "$net/keys/registrar.key")
     for account in "$aggregator" "${auditor[3]}" "${operator[1]}" "${registrar[1]}"; do
         say account approve "$account" "${initiative[@]}"
     done
     approve_proposals
-    say programme set "$root/Genesis/programmes.csv" --only 3 --registrar "${registrar[1]}" "${initiative[@]}"
+    say programme set "$root/Genesis/programmes.csv" --only 1 --only 3 --registrar "${registrar[1]}" \
+        "${initiative[@]}"
     say attestor allow "${auditor[3]}" "${initiative[@]}"
     say attestor allow "${operator[1]}" "${initiative[@]}"
     say units create 500000000 --yes "${initiative[@]}"

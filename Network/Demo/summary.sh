@@ -45,6 +45,7 @@ print_summary() {
                 accepted, refused }' "$work/reads"
     fi
     echo "A buyer redeemed $(total redeemedKilowattHours) D-RECs. An attempt to redeem some twice was refused."
+    [ -z "${irec:-}" ] || echo "It also bought the I-REC $irec, from an example registry."
     echo "The proof of $shown and the buyer's report were verified offline."
     echo "Somebody registered a fake solar plant. Most of its energy waits for an auditor."
     step "What to open"

@@ -95,6 +95,8 @@ def version_of(entry):
         # Lots on offer, and those that are locked for a registry.
         if 4 <= change["action"] <= 8 or any(lot["status"] in (2, 3) for lot in change["consumed"] + change["created"]):
             found.append(4)
+        if 9 <= change["action"] <= 11 and any(lot["status"] == 3 for lot in change["consumed"] + change["created"]):
+            found.append(10)
         if change["action"] in (12, 13):
             found.append(9)
     return max(found)

@@ -134,7 +134,8 @@ VERSIONS = [
     {},
     {"TransactionBody": [116, 117], "Event": range(33, 38)},
     {},
-    {"TransactionBody": [99], "Event": [38, 40]}]
+    {"TransactionBody": [99], "Event": [38, 40]},
+    {}]
 SIXTH = {"DeviceRegistration": [3, 4], "CloseDevice": [3], "SubmitReads": [2, 3], "SubmitEvidence": [3, 4],
          "Reserve": [9], "RoutePolicy": [8], "OpenProject": [4], "ReadsWithdrawn": [6], "EnergyPlaced": [5],
          "EnergyIssued": [6, 7, 8, 9], "DeviceValue": [8, 9, 10, 11], "FrozenValue": [3],

@@ -1,10 +1,10 @@
 """Version 7, for the verifier in Python: sales in escrow and the consent of new keys."""
 
-from proof_axes import Movement, ranges
+from proof_axes import Movement, common, event, ranges
 from proof_pieces import is_signed_as, need, varint
 
 INITIATIVE = 1
-ACTIVE, LISTED = 1, 2
+ACTIVE, LISTED, LOCKED = 1, 2, 3
 DELIVER, CANCEL = 2, 3
 
 
@@ -14,6 +14,23 @@ def is_of_proposal(entry):
     number = entry["index"] if entry["actions"] == ["settle_sale"] else approval["change"] if approval else None
     return any(told["proposal_changed"] and told["proposal_changed"]["proposal"] == number
                for told in entry["receipt"]["events"])
+
+
+def escrowed_status(opening):
+    """From version 10 on, a sale's lots may all be a registry's certificates."""
+    change = event(opening, "lots_moved")
+    return LOCKED if change and change["consumed"] and change["consumed"][0]["status"] == LOCKED else ACTIVE
+
+
+def ended_sale(entry, change, run, by_index):
+    """The end of a sale whose certificates their registry has cancelled or retired."""
+    sales = {lot["entry"] for lot in change["consumed"]}
+    need(len(sales) == 1, "lots of several sales")
+    opening = by_index.get(sales.pop())
+    need(opening and opening["index"] < entry["index"] and opening["actions"] == ["open_sale"], "no sale")
+    sold = ranges(opening["body"]["open_sale"]["ranges"])
+    need(escrowed_status(opening) == LOCKED and any(common(run, part) for part in sold), "other certificates")
+    return Movement(11, sold, opening["body"]["account"], {LISTED}, LOCKED)
 
 
 def sale_movement(entry, change, by_index):
@@ -26,7 +43,7 @@ def sale_movement(entry, change, by_index):
              and is_of_proposal(proposal), "no proposal")
         settled = proposal["body"]["settle_sale"]
     if not settled:
-        return Movement(9, ranges(body["open_sale"]["ranges"]), signer, {ACTIVE}, LISTED)
+        return Movement(9, ranges(body["open_sale"]["ranges"]), signer, {escrowed_status(entry)}, LISTED)
     opening = by_index.get(settled["sale"])
     need(opening and opening["index"] < entry["index"] and opening["actions"] == ["open_sale"], "no sale")
     seller, sale = opening["body"]["account"], opening["body"]["open_sale"]
@@ -37,9 +54,9 @@ def sale_movement(entry, change, by_index):
     else:
         need(signer in (seller, sale["buyer"], INITIATIVE) and not is_of_proposal(entry), "settled by a stranger")
     if settled["step"] == CANCEL:
-        return Movement(11, ranges(sale["ranges"]), seller, {LISTED}, ACTIVE)
+        return Movement(11, ranges(sale["ranges"]), seller, {LISTED}, escrowed_status(opening))
     need(settled["step"] == DELIVER and signer != sale["buyer"], "not delivered by the seller or the initiative")
-    return Movement(10, ranges(sale["ranges"]), seller, {LISTED}, ACTIVE, sale["buyer"])
+    return Movement(10, ranges(sale["ranges"]), seller, {LISTED}, escrowed_status(opening), sale["buyer"])
 
 
 def raw_fields(raw):

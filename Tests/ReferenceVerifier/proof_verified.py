@@ -10,7 +10,7 @@ from proof_axes import (
     meeting, missing, movement, parts_of, ranges, run_with, sides_of, span_of, touched)
 from proof_pieces import ACCOUNT, MESSAGES, decode, need, numbers, u64
 from proof_recalls import MARKS, OPEN, REPLACE, replacement
-from proof_sales import INITIATIVE, is_of_proposal, sale_movement
+from proof_sales import ended_sale, INITIATIVE, is_of_proposal, sale_movement
 
 ATTESTING = 16
 # As in `verify_proofs.ROLES`. Who takes another's attestation back does so as an admin.
@@ -86,7 +86,8 @@ class VerifiedEnergy:
         changes = [told["lots_moved"] for told in entry["receipt"]["events"] if told["lots_moved"]][:until]
         if entry["actions"] == ["recall"]:
             changes = [change for change in changes if change["action"] != MARKS]
-        need(len(changes) <= 1 or entry["actions"] == ["anchor_retirement"], "moved more than once")
+        need(len(changes) <= 1 or entry["actions"] in (["anchor_retirement"], ["anchor_certificates"]),
+             "moved more than once")
         while changes and not any(lot["range"] and common(tuple(lot["range"].values()), part)
                                   for lot in changes[-1]["created"]):
             changes.pop()
@@ -143,8 +144,10 @@ class VerifiedEnergy:
             return Movement(4, ranges([body["range"]]), account, before, LISTED)
         if name == "request_certificates":
             return Movement(7, [eacs(body)], account, {ACTIVE}, LOCKED)
+        need(name != "anchor_certificates" or body["refused"], "certificates that were issued")
+        if name in ("anchor_certificates", "anchor_retirement") and change["action"] == 11:
+            return ended_sale(entry, change, eacs(body), self.by_index)
         if name == "anchor_certificates":
-            need(body["refused"], "certificates that were issued")
             return Movement(8, [eacs(body)], None, {LOCKED}, ACTIVE)
         if name == "anchor_retirement" and change["action"] == 3:
             run, parts = eacs(body), created_as(change, RETIRED, index)

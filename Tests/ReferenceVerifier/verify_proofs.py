@@ -122,7 +122,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         need(isinstance(network, str) and re.fullmatch("[0-9a-f]{64}", network), "no network")
         self.network = bytes.fromhex(network)
         self.depth = "readings"
-        if self.version in (6, 7, 9) and isinstance(subject, dict) and "depth" in subject:
+        if self.version in (6, 7, 9, 10) and isinstance(subject, dict) and "depth" in subject:
             self.depth, *named = members(subject, "depth", "kind", "id")
             need(self.depth in ("issuance", "holdings", "totals") and named[0] in ("drecs", "redemption"), "no depth")
         else:
@@ -159,7 +159,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         self.kind = kind
         digits = "(0|[1-9][0-9]{0,19})"
         self.is_part = kind in ("energy", "devices")
-        known = {8: ("energy", "devices"), 9: ("claims", "energy", "devices", "drecs", "redemption", "device")}
+        known = {8: ("energy", "devices"), 9: ("claims", "energy", "devices", "drecs", "redemption", "device"),
+                 10: ("energy", "drecs", "redemption")}
         need(kind in known.get(self.version, ("drecs", "redemption", "account", "device")),
              "a subject of another version")
         if kind == "claims":
@@ -478,7 +479,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             if leaf:
                 need(leaf["grade"] in proof_standing.STATED_GRADES, "an unknown grade")
                 self.projects[project] = leaf
-        need(self.version < 9 or not self.ranges or any(entry["version"] == 9 for entry in self.entries)
+        need(self.version != 9 or not self.ranges or any(entry["version"] == 9 for entry in self.entries)
              or any(lot["recall"] for lot in self.lots)
              or any(leaf["grade"] and leaf["kind"] != 3 for leaf in self.projects.values()),
              "not the first version that knows all of it")

@@ -56,6 +56,8 @@ extension AnyAction {
         case .withdrawOffer(let action): MarketActions.withdraw.of(action)
         case .buy(let action): MarketActions.buy.of(action)
         case .commentOnProposal(let action): AuthorityActions.comment.of(action)
+        case .declare(let action): DeclarationActions.declare.of(action)
+        case .waiveAllowance(let action): DeclarationActions.waiveAllowance.of(action)
         case .setRate(let action): MarketActions.setRate.of(action)
         case .transferUnits(let action): MarketActions.transfer.of(action)
         case .extendOffer(let action): MarketActions.extend.of(action)

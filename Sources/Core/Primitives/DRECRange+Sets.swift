@@ -45,3 +45,13 @@ extension DRECRange {
         ].compactMap(\.self)
     }
 }
+
+extension DRECRange {
+    package func split(atEndsOf others: [DRECRange]) -> [DRECRange] {
+        let parts = others.compactMap(intersection) + [self]
+        let cuts = Set(parts.flatMap { [$0.first.rawValue, $0.last.rawValue + 1] }).sorted()
+        return zip(cuts, cuts.dropFirst()).compactMap {
+            DRECRange(series: series, first: DRECSerial($0), last: DRECSerial($1 - 1))
+        }
+    }
+}

@@ -25,10 +25,10 @@ struct LotMovement {
             let others: [ProtoLotsMoved] = all(of: entry).filter { $0.action != .mark }
             return others.count == 1 ? others : []
         }
-        guard case .anchorRetirement = entry.body.action else {
-            return entry.moved.map { [$0] } ?? []
+        return switch entry.body.action {
+        case .anchorRetirement, .anchorCertificates: all(of: entry)
+        default: entry.moved.map { [$0] } ?? []
         }
-        return all(of: entry)
     }
 
     private static func all(of entry: ProvenEntry) -> [ProtoLotsMoved] {

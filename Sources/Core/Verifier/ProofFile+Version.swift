@@ -27,6 +27,8 @@ extension ProofFile {
         /// Recorded claims, grades, waiting rows, mints by other accounts, recalls, panels, and
         /// sales that a quorum settled.
         case ninth
+        /// A registry's certificates in escrow, too.
+        case tenth
 
         package static func < (left: Version, right: Version) -> Bool {
             left.rawValue < right.rawValue
@@ -91,7 +93,7 @@ extension ProtoTransactionBody {
         case .reduceOffer: .fifth
         case .recall: .ninth
         case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
-            .recordClaim, .setRate, .inspect, .commentOnProposal:
+            .recordClaim, .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance:
             nil
         }
     }
@@ -125,7 +127,7 @@ extension ProtoTransactionBody {
         case .recall(let action):
             action.step == .open
                 ? .ownRole(.attesting) : action.step == .replace ? .role(.trading) : nil
-        case .setRate, .inspect, .commentOnProposal: nil
+        case .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance: nil
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,
@@ -140,6 +142,7 @@ extension ProtoTransactionBody {
 extension ProtoReceipt {
     /// The first version of the format that knows all of it.
     package var proofVersion: ProofFile.Version {
+        guard !events.contains(where: \.hasCertificatesInEscrow) else { return .tenth }
         guard !events.contains(where: \.hasNinthVersionField) else { return .ninth }
         return events.map { event -> ProofFile.Version in
             switch event.event {
@@ -183,6 +186,13 @@ extension ProtoReceipt {
 }
 
 extension ProtoEvent {
+    fileprivate var hasCertificatesInEscrow: Bool {
+        guard case .lotsMoved(let moved) = event,
+            [.escrow, .deliver, .cancelSale].contains(moved.action)
+        else { return false }
+        return (moved.consumed + moved.created).contains { $0.status == .registryLocked }
+    }
+
     fileprivate var hasNinthVersionField: Bool {
         switch event {
         case .projectCreated(let created): created.grade != .unspecified

@@ -38,7 +38,7 @@ struct ProvenEntry {
         // One file for one proof: the oldest programs that can know it shall. The sixth and the
         // ninth version may be needed for leaves instead, which the lineage step checks.
         let needed = entries.compactMap(\.version).max() ?? .first
-        guard [needed, .sixth, .ninth].contains(file.version) || file.subject.isPart else {
+        guard [needed, .sixth, .eighth, .ninth].contains(file.version) else {
             throw ProofFailure(.log, "an older version of the format can express all of this")
         }
         return entries

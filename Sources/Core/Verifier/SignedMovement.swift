@@ -138,7 +138,19 @@ struct SignedMovement {
         if case .openSale(let sale) = entry.body.action, event.action == .escrow {
             return SignedMovement(
                 "escrow", sale.ranges.map { DRECRange(proven: $0) },
-                Terms(from: signer, takes: [.active], becomes: .listed))
+                Terms(from: signer, becomes: .listed, isUniform: true))
+        }
+        if event.action == .cancelSale, let run = entry.endedCertificates {
+            guard let opening = entries[event.consumed.first?.entry ?? .max],
+                opening.index < entry.index,
+                opening.body.openSale.ranges.contains(where: {
+                    DRECRange(proven: $0)?.common(with: run.range) != nil
+                }), opening.escrowedStatus == .registryLocked
+            else {
+                throw ProofFailure(
+                    .lineage, "entry #\(entry.index) ended a sale of other certificates")
+            }
+            return closing(opening, delivers: false)
         }
         let proposal: ProvenEntry? = try proposal(approvedBy: entry, among: entries)
         guard case .settleSale(let action) = (proposal ?? entry).body.action,
@@ -166,11 +178,17 @@ struct SignedMovement {
             throw ProofFailure(
                 .lineage, "entry #\(entry.index): A\(signer) may not settle the sale this way")
         }
+        return closing(opening, delivers: delivers)
+    }
+
+    private static func closing(_ opening: ProvenEntry, delivers: Bool) -> SignedMovement {
+        let sale: ProtoOpenSale = opening.body.openSale
+        let seller: UInt64 = opening.body.account
         return SignedMovement(
             delivers ? "deliver" : "cancelSale", sale.ranges.map { DRECRange(proven: $0) },
             Terms(
                 from: seller, to: delivers ? sale.buyer : seller, takes: [.listed],
-                becomes: .active, offer: action.sale))
+                becomes: opening.escrowedStatus, offer: opening.index))
     }
 
     /// Nil if the entry is no approval.
@@ -212,6 +230,22 @@ struct SignedMovement {
             return SignedMovement(
                 "retire", ranges, Terms(takes: [.registryLocked], becomes: .retired))
         default: return nil
+        }
+    }
+}
+
+extension ProvenEntry {
+    /// The status to which the lots of the sale that it opened return.
+    fileprivate var escrowedStatus: ProtoLotStatus {
+        moved?.consumed.first?.status == .registryLocked ? .registryLocked : .active
+    }
+
+    /// The certificates whose cancellation or retirement it records.
+    fileprivate var endedCertificates: CertificateRun? {
+        switch body.action {
+        case .anchorCertificates(let action) where action.refused: CertificateRun(action)
+        case .anchorRetirement(let action): CertificateRun(action)
+        default: nil
         }
     }
 }

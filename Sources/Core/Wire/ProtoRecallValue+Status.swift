@@ -26,6 +26,9 @@ extension ProtoRecallStatus {
     /// Whether the recall's marks freeze their D-RECs, and its producer owes replacements.
     package var isInForce: Bool { isContestable || self == .final }
 
+    /// Whether it is in force, or may yet be confirmed.
+    package var isLive: Bool { self == .open || isInForce }
+
     /// Whether it is confirmed, but may still be dismissed.
     package var isContestable: Bool { self == .confirmed || self == .appealed }
 }

@@ -723,6 +723,9 @@ package nonisolated struct ProtoBaselineValue: Sendable {
   /// the one who could not end that pause
   package var excludedReviewer: UInt64 = 0
 
+  /// ascending by time
+  package var ties: [ProtoFacilityTie] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -769,6 +772,12 @@ package nonisolated struct ProtoLimitValue: Sendable {
 
   package var approvedWatts: UInt64 = 0
 
+  /// From rules 10 on:
+  package var waived: Bool = false
+
+  /// log index of its latest message with a checked number
+  package var lastInvoice: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -804,7 +813,7 @@ package nonisolated struct ProtoProjectValue: Sendable {
 
   package var kind: ProtoProjectKind = .unspecified
 
-  /// of an attested project
+  /// of a facility
   package var programme: UInt64 = 0
 
   package var region: String = String()
@@ -1761,6 +1770,11 @@ package nonisolated struct ProtoDocumentValue: Sendable {
   /// of a request: log index + 1 of the sale that it opened
   package var sale: UInt64 = 0
 
+  /// of a registry document
+  package var certificates: [ProtoRange] = []
+
+  package var step: ProtoRegistryStep = .unspecified
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1796,6 +1810,9 @@ package nonisolated struct ProtoSaleValue: Sendable {
 
   /// 0: open
   package var closed: UInt64 = 0
+
+  /// of a registry's certificates; from rules 10 on
+  package var certified: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2010,6 +2027,42 @@ package nonisolated struct ProtoDealingsValue: Sendable {
 
   /// it has signed the producer's devices or readings
   package var acted: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A device's readings belong to a facility from a time on, until its next tie.
+package nonisolated struct ProtoFacilityTie: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// seconds; a UTC midnight stands for the device's own
+  package var from: UInt64 = 0
+
+  /// 0: none
+  package var project: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoDeclarationValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var ownAttributes: ProtoAnswer = .unspecified
+
+  package var notTraded: ProtoAnswer = .unspecified
+
+  /// seconds, of the latest change of an answer
+  package var time: UInt64 = 0
+
+  package var tradeAccount: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2432,7 +2485,7 @@ nonisolated extension ProtoDeviceMonthValue: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BaselineValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0\u{3}former_reviewer\0\u{1}resumed\0\u{3}former_since\0\u{3}excluded_reviewer\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0\u{3}former_reviewer\0\u{1}resumed\0\u{3}former_since\0\u{3}excluded_reviewer\0\u{1}ties\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2450,6 +2503,7 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.resumed) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.formerSince) }()
       case 10: try { try decoder.decodeSingularUInt64Field(value: &self.excludedReviewer) }()
+      case 11: try { try decoder.decodeRepeatedMessageField(value: &self.ties) }()
       default: break
       }
     }
@@ -2490,6 +2544,9 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.excludedReviewer != 0 {
       try visitor.visitSingularUInt64Field(value: self.excludedReviewer, fieldNumber: 10)
     }
+    if !self.ties.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.ties, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2504,6 +2561,7 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.resumed != rhs.resumed {return false}
     if lhs.formerSince != rhs.formerSince {return false}
     if lhs.excludedReviewer != rhs.excludedReviewer {return false}
+    if lhs.ties != rhs.ties {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2561,7 +2619,7 @@ nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoLimitValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".LimitValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_watt_hours\0\u{3}sponsored_watt_hours\0\u{3}approved_watts\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_watt_hours\0\u{3}sponsored_watt_hours\0\u{3}approved_watts\0\u{1}waived\0\u{3}last_invoice\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2572,6 +2630,8 @@ nonisolated extension ProtoLimitValue: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.ownWattHours) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.sponsoredWattHours) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.approvedWatts) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.waived) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.lastInvoice) }()
       default: break
       }
     }
@@ -2587,6 +2647,12 @@ nonisolated extension ProtoLimitValue: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if self.approvedWatts != 0 {
       try visitor.visitSingularUInt64Field(value: self.approvedWatts, fieldNumber: 3)
     }
+    if self.waived != false {
+      try visitor.visitSingularBoolField(value: self.waived, fieldNumber: 4)
+    }
+    if self.lastInvoice != 0 {
+      try visitor.visitSingularUInt64Field(value: self.lastInvoice, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2594,6 +2660,8 @@ nonisolated extension ProtoLimitValue: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.ownWattHours != rhs.ownWattHours {return false}
     if lhs.sponsoredWattHours != rhs.sponsoredWattHours {return false}
     if lhs.approvedWatts != rhs.approvedWatts {return false}
+    if lhs.waived != rhs.waived {return false}
+    if lhs.lastInvoice != rhs.lastInvoice {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4586,7 +4654,7 @@ nonisolated extension ProtoSupplyValue: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoDocumentValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DocumentValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}author\0\u{1}kind\0\u{1}commitment\0\u{1}readers\0\u{1}thread\0\u{1}entry\0\u{1}time\0\u{1}withdrawn\0\u{1}sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}author\0\u{1}kind\0\u{1}commitment\0\u{1}readers\0\u{1}thread\0\u{1}entry\0\u{1}time\0\u{1}withdrawn\0\u{1}sale\0\u{1}certificates\0\u{1}step\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4603,6 +4671,8 @@ nonisolated extension ProtoDocumentValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.withdrawn) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.sale) }()
+      case 10: try { try decoder.decodeRepeatedMessageField(value: &self.certificates) }()
+      case 11: try { try decoder.decodeSingularEnumField(value: &self.step) }()
       default: break
       }
     }
@@ -4636,6 +4706,12 @@ nonisolated extension ProtoDocumentValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.sale != 0 {
       try visitor.visitSingularUInt64Field(value: self.sale, fieldNumber: 9)
     }
+    if !self.certificates.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.certificates, fieldNumber: 10)
+    }
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4649,6 +4725,8 @@ nonisolated extension ProtoDocumentValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.time != rhs.time {return false}
     if lhs.withdrawn != rhs.withdrawn {return false}
     if lhs.sale != rhs.sale {return false}
+    if lhs.certificates != rhs.certificates {return false}
+    if lhs.step != rhs.step {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4656,7 +4734,7 @@ nonisolated extension ProtoDocumentValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoSaleValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SaleValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}seller\0\u{1}buyer\0\u{1}request\0\u{3}pay_by\0\u{1}paid\0\u{1}status\0\u{1}ranges\0\u{1}count\0\u{1}opened\0\u{1}closed\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}seller\0\u{1}buyer\0\u{1}request\0\u{3}pay_by\0\u{1}paid\0\u{1}status\0\u{1}ranges\0\u{1}count\0\u{1}opened\0\u{1}closed\0\u{1}certified\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4674,6 +4752,7 @@ nonisolated extension ProtoSaleValue: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.count) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.opened) }()
       case 10: try { try decoder.decodeSingularUInt64Field(value: &self.closed) }()
+      case 11: try { try decoder.decodeSingularBoolField(value: &self.certified) }()
       default: break
       }
     }
@@ -4710,6 +4789,9 @@ nonisolated extension ProtoSaleValue: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.closed != 0 {
       try visitor.visitSingularUInt64Field(value: self.closed, fieldNumber: 10)
     }
+    if self.certified != false {
+      try visitor.visitSingularBoolField(value: self.certified, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4724,6 +4806,7 @@ nonisolated extension ProtoSaleValue: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.count != rhs.count {return false}
     if lhs.opened != rhs.opened {return false}
     if lhs.closed != rhs.closed {return false}
+    if lhs.certified != rhs.certified {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5131,6 +5214,86 @@ nonisolated extension ProtoDealingsValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.restricted != rhs.restricted {return false}
     if lhs.barredUntil != rhs.barredUntil {return false}
     if lhs.acted != rhs.acted {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoFacilityTie: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".FacilityTie"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}from\0\u{1}project\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.from) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.project) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.from != 0 {
+      try visitor.visitSingularUInt64Field(value: self.from, fieldNumber: 1)
+    }
+    if self.project != 0 {
+      try visitor.visitSingularUInt64Field(value: self.project, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoFacilityTie, rhs: ProtoFacilityTie) -> Bool {
+    if lhs.from != rhs.from {return false}
+    if lhs.project != rhs.project {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDeclarationValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".DeclarationValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_attributes\0\u{3}not_traded\0\u{1}time\0\u{3}trade_account\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.ownAttributes) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.notTraded) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.tradeAccount) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.ownAttributes != .unspecified {
+      try visitor.visitSingularEnumField(value: self.ownAttributes, fieldNumber: 1)
+    }
+    if self.notTraded != .unspecified {
+      try visitor.visitSingularEnumField(value: self.notTraded, fieldNumber: 2)
+    }
+    if self.time != 0 {
+      try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 3)
+    }
+    if !self.tradeAccount.isEmpty {
+      try visitor.visitSingularStringField(value: self.tradeAccount, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDeclarationValue, rhs: ProtoDeclarationValue) -> Bool {
+    if lhs.ownAttributes != rhs.ownAttributes {return false}
+    if lhs.notTraded != rhs.notTraded {return false}
+    if lhs.time != rhs.time {return false}
+    if lhs.tradeAccount != rhs.tradeAccount {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

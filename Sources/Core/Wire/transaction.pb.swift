@@ -745,6 +745,9 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
 
   /// an account's own copy of a claim; from rules 9 on
   case claim // = 6
+
+  /// a step at a registry, with its file; from rules 10 on
+  case registry // = 7
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -760,6 +763,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     case 4: self = .message
     case 5: self = .case
     case 6: self = .claim
+    case 7: self = .registry
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -773,6 +777,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     case .message: return 4
     case .case: return 5
     case .claim: return 6
+    case .registry: return 7
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -786,6 +791,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     .message,
     .case,
     .claim,
+    .registry,
   ]
 
 }
@@ -1071,6 +1077,117 @@ package nonisolated enum ProtoVisitOutcome: SwiftProtobuf.Enum, Swift.CaseIterab
     .smaller,
     .missing,
     .unreachable,
+  ]
+
+}
+
+/// The steps of a certificate at its registry.
+package nonisolated enum ProtoRegistryStep: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+
+  /// the facility's owner applies for it
+  case apply // = 1
+
+  /// a registrar records the answer
+  case record // = 2
+
+  /// its keeper moves it to the holder's trade account
+  case transfer // = 3
+
+  /// the holder confirms that, and becomes its keeper
+  case confirm // = 4
+
+  /// its keeper redeems it for the beneficiary
+  case redeem // = 5
+
+  /// a registrar records the redemption
+  case retire // = 6
+
+  /// keeper and registrars tell the registry of a recall
+  case report // = 7
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .apply
+    case 2: self = .record
+    case 3: self = .transfer
+    case 4: self = .confirm
+    case 5: self = .redeem
+    case 6: self = .retire
+    case 7: self = .report
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .apply: return 1
+    case .record: return 2
+    case .transfer: return 3
+    case .confirm: return 4
+    case .redeem: return 5
+    case .retire: return 6
+    case .report: return 7
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoRegistryStep] = [
+    .unspecified,
+    .apply,
+    .record,
+    .transfer,
+    .confirm,
+    .redeem,
+    .retire,
+    .report,
+  ]
+
+}
+
+package nonisolated enum ProtoAnswer: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case yes // = 1
+  case no // = 2
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .yes
+    case 2: self = .no
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .yes: return 1
+    case .no: return 2
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoAnswer] = [
+    .unspecified,
+    .yes,
+    .no,
   ]
 
 }
@@ -1435,6 +1552,22 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .inspect(newValue)}
   }
 
+  package var declare: ProtoDeclare {
+    get {
+      if case .declare(let v)? = _storage._action {return v}
+      return ProtoDeclare()
+    }
+    set {_uniqueStorage()._action = .declare(newValue)}
+  }
+
+  package var waiveAllowance: ProtoWaiveAllowance {
+    get {
+      if case .waiveAllowance(let v)? = _storage._action {return v}
+      return ProtoWaiveAllowance()
+    }
+    set {_uniqueStorage()._action = .waiveAllowance(newValue)}
+  }
+
   /// Generation, 70 to 89.
   package var submitReads: ProtoSubmitReads {
     get {
@@ -1677,6 +1810,8 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case reviewDocument(ProtoReviewDocument)
     case replaceTakeoverKey(ProtoReplaceTakeoverKey)
     case inspect(ProtoInspect)
+    case declare(ProtoDeclare)
+    case waiveAllowance(ProtoWaiveAllowance)
     /// Generation, 70 to 89.
     case submitReads(ProtoSubmitReads)
     case submitEvidence(ProtoSubmitEvidence)
@@ -3005,6 +3140,11 @@ package nonisolated struct ProtoOpenProject: Sendable {
   /// device whose predecessor fed the facility; from rules 7 on
   package var successor: UInt64 = 0
 
+  /// From rules 10 on, for a programme that does not require attestation:
+  package var country: String = String()
+
+  package var attested: Bool = false
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -3378,6 +3518,15 @@ package nonisolated struct ProtoCommitDocument: Sendable {
   /// number + 1 of the thread's first document; 0: starts a thread
   package var thread: UInt64 = 0
 
+  /// From rules 10 on:
+  package var certificates: [ProtoRange] = []
+
+  /// of a registry document: the step that its author has taken
+  package var step: ProtoRegistryStep = .unspecified
+
+  /// of an invoice: its number is in no message before this entry
+  package var checkedBefore: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -3695,6 +3844,38 @@ package nonisolated struct ProtoTransactions: Sendable {
   package init() {}
 }
 
+/// An account's public statements, from rules 10 on. A field that is not set stays as it was.
+package nonisolated struct ProtoDeclare: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// it owns the attributes, and certifies them nowhere else
+  package var ownAttributes: ProtoAnswer = .unspecified
+
+  /// the energy is not traded in electricity markets
+  package var notTraded: ProtoAnswer = .unspecified
+
+  /// its account at the registry; "none" removes it
+  package var tradeAccount: String = String()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// From now on the account's energy waits for an approval, and is not issued as declared.
+/// From rules 10 on.
+package nonisolated struct ProtoWaiveAllowance: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "drec.v1"
@@ -3752,7 +3933,7 @@ nonisolated extension ProtoRevocationReason: SwiftProtobuf._ProtoNameProviding {
 }
 
 nonisolated extension ProtoDocumentKind: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DOCUMENT_KIND_UNSPECIFIED\0\u{1}DOCUMENT_KIND_PAGE\0\u{1}DOCUMENT_KIND_EVIDENCE\0\u{1}DOCUMENT_KIND_REQUEST\0\u{1}DOCUMENT_KIND_MESSAGE\0\u{1}DOCUMENT_KIND_CASE\0\u{1}DOCUMENT_KIND_CLAIM\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DOCUMENT_KIND_UNSPECIFIED\0\u{1}DOCUMENT_KIND_PAGE\0\u{1}DOCUMENT_KIND_EVIDENCE\0\u{1}DOCUMENT_KIND_REQUEST\0\u{1}DOCUMENT_KIND_MESSAGE\0\u{1}DOCUMENT_KIND_CASE\0\u{1}DOCUMENT_KIND_CLAIM\0\u{1}DOCUMENT_KIND_REGISTRY\0")
 }
 
 nonisolated extension ProtoSuspensionReason: SwiftProtobuf._ProtoNameProviding {
@@ -3777,6 +3958,14 @@ nonisolated extension ProtoInspectionStatus: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoVisitOutcome: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0VISIT_OUTCOME_UNSPECIFIED\0\u{1}VISIT_OUTCOME_CONFIRMED\0\u{1}VISIT_OUTCOME_SMALLER\0\u{1}VISIT_OUTCOME_MISSING\0\u{1}VISIT_OUTCOME_UNREACHABLE\0")
+}
+
+nonisolated extension ProtoRegistryStep: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0REGISTRY_STEP_UNSPECIFIED\0\u{1}REGISTRY_STEP_APPLY\0\u{1}REGISTRY_STEP_RECORD\0\u{1}REGISTRY_STEP_TRANSFER\0\u{1}REGISTRY_STEP_CONFIRM\0\u{1}REGISTRY_STEP_REDEEM\0\u{1}REGISTRY_STEP_RETIRE\0\u{1}REGISTRY_STEP_REPORT\0")
+}
+
+nonisolated extension ProtoAnswer: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ANSWER_UNSPECIFIED\0\u{1}ANSWER_YES\0\u{1}ANSWER_NO\0")
 }
 
 nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -3825,7 +4014,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{3}comment_on_proposal\0\u{4}\u{9}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{4}\u{c}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{3}comment_on_proposal\0\u{4}\u{9}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{1}declare\0\u{3}waive_allowance\0\u{4}\u{a}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -4322,6 +4511,32 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
           if let v = v {
             if hadOneofValue {try decoder.handleConflictingOneOf()}
             _storage._action = .inspect(v)
+          }
+        }()
+        case 59: try {
+          var v: ProtoDeclare?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .declare(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .declare(v)
+          }
+        }()
+        case 60: try {
+          var v: ProtoWaiveAllowance?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .waiveAllowance(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .waiveAllowance(v)
           }
         }()
         case 70: try {
@@ -4821,6 +5036,14 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .inspect?: try {
         guard case .inspect(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 58)
+      }()
+      case .declare?: try {
+        guard case .declare(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 59)
+      }()
+      case .waiveAllowance?: try {
+        guard case .waiveAllowance(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 60)
       }()
       case .submitReads?: try {
         guard case .submitReads(let v)? = _storage._action else { preconditionFailure() }
@@ -7545,7 +7768,7 @@ nonisolated extension ProtoSetAttestor: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".OpenProject"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}programme\0\u{1}region\0\u{1}facility\0\u{1}successor\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}programme\0\u{1}region\0\u{1}facility\0\u{1}successor\0\u{1}country\0\u{1}attested\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -7557,6 +7780,8 @@ nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 2: try { try decoder.decodeSingularStringField(value: &self.region) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.facility) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.successor) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.country) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.attested) }()
       default: break
       }
     }
@@ -7575,6 +7800,12 @@ nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.successor != 0 {
       try visitor.visitSingularUInt64Field(value: self.successor, fieldNumber: 4)
     }
+    if !self.country.isEmpty {
+      try visitor.visitSingularStringField(value: self.country, fieldNumber: 5)
+    }
+    if self.attested != false {
+      try visitor.visitSingularBoolField(value: self.attested, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -7583,6 +7814,8 @@ nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.region != rhs.region {return false}
     if lhs.facility != rhs.facility {return false}
     if lhs.successor != rhs.successor {return false}
+    if lhs.country != rhs.country {return false}
+    if lhs.attested != rhs.attested {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -8343,7 +8576,7 @@ nonisolated extension ProtoReduceOffer: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoCommitDocument: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".CommitDocument"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}kind\0\u{1}commitment\0\u{1}readers\0\u{1}thread\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}kind\0\u{1}commitment\0\u{1}readers\0\u{1}thread\0\u{1}certificates\0\u{1}step\0\u{3}checked_before\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -8356,6 +8589,9 @@ nonisolated extension ProtoCommitDocument: SwiftProtobuf.Message, SwiftProtobuf.
       case 3: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
       case 4: try { try decoder.decodeRepeatedUInt64Field(value: &self.readers) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.thread) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.certificates) }()
+      case 7: try { try decoder.decodeSingularEnumField(value: &self.step) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.checkedBefore) }()
       default: break
       }
     }
@@ -8377,6 +8613,15 @@ nonisolated extension ProtoCommitDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if self.thread != 0 {
       try visitor.visitSingularUInt64Field(value: self.thread, fieldNumber: 5)
     }
+    if !self.certificates.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.certificates, fieldNumber: 6)
+    }
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 7)
+    }
+    if self.checkedBefore != 0 {
+      try visitor.visitSingularUInt64Field(value: self.checkedBefore, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -8386,6 +8631,9 @@ nonisolated extension ProtoCommitDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.commitment != rhs.commitment {return false}
     if lhs.readers != rhs.readers {return false}
     if lhs.thread != rhs.thread {return false}
+    if lhs.certificates != rhs.certificates {return false}
+    if lhs.step != rhs.step {return false}
+    if lhs.checkedBefore != rhs.checkedBefore {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -8999,6 +9247,65 @@ nonisolated extension ProtoTransactions: SwiftProtobuf.Message, SwiftProtobuf._M
 
   package static func ==(lhs: ProtoTransactions, rhs: ProtoTransactions) -> Bool {
     if lhs.transactions != rhs.transactions {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDeclare: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Declare"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_attributes\0\u{3}not_traded\0\u{3}trade_account\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.ownAttributes) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.notTraded) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.tradeAccount) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.ownAttributes != .unspecified {
+      try visitor.visitSingularEnumField(value: self.ownAttributes, fieldNumber: 1)
+    }
+    if self.notTraded != .unspecified {
+      try visitor.visitSingularEnumField(value: self.notTraded, fieldNumber: 2)
+    }
+    if !self.tradeAccount.isEmpty {
+      try visitor.visitSingularStringField(value: self.tradeAccount, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDeclare, rhs: ProtoDeclare) -> Bool {
+    if lhs.ownAttributes != rhs.ownAttributes {return false}
+    if lhs.notTraded != rhs.notTraded {return false}
+    if lhs.tradeAccount != rhs.tradeAccount {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoWaiveAllowance: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".WaiveAllowance"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap()
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    // Load everything into unknown fields
+    while try decoder.nextFieldNumber() != nil {}
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoWaiveAllowance, rhs: ProtoWaiveAllowance) -> Bool {
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -17,6 +17,11 @@ package protocol DocumentGateway: Sendable {
     func file(_ hash: Digest, of number: LogIndex, authorization: String) async throws -> [UInt8]
     /// For the node's own portal, which mails the readers. Nil unless this node holds a copy.
     func heldContents(of number: LogIndex) async throws -> Document?
+    /// An author's messages that have an invoice number, or that this node has not read.
+    ///
+    /// - Parameter number: as ``Ledger/Document/hash(ofInvoiceNumber:)`` returns it.
+    func messages(numbered number: Digest, of author: AccountID, authorization: String) async throws
+        -> (messages: [LogIndex], checkedBefore: UInt64)
     /// A page's photo as this node has re-encoded it.
     func photo(_ hash: Digest, of page: LogIndex, isSmall: Bool) async throws -> [UInt8]
 }
@@ -36,6 +41,9 @@ package protocol MarketGateway: Sendable {
     func deliveries(to reservation: LogIndex, by owner: AccountID) async throws
         -> [CivilMonth: UInt64]
     func thread(of document: LogIndex) async throws -> ThreadRecord?
+    /// - Parameter account: nil for those of all accounts.
+    func registryTasks(of account: AccountID?) async throws -> [RegistryTask]
+    func waiting(for reservation: LogIndex, of owner: AccountID?) async throws -> ReservationWaiting
 }
 
 /// A chunk of a file whose document has been uploaded.

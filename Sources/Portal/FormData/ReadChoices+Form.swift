@@ -3,7 +3,9 @@ package import Intake
 
 /// Choices as the fields of a form, or as the parameters of a token's request.
 extension ReadChoices {
-    package static let names = ReadChoice.allCases.map(\.rawValue) + [clientsName, groupingName]
+    package static let names =
+        ReadChoice.allCases.map(\.rawValue) + [clientsName, groupingName, waitName]
+    package static let waitName: String = "wait"
     package static let clientsName = "clients"
     package static let groupingName = "groupEvidence"
     /// A field that each column of the review's table has: `3:generation`, or empty if detected.
@@ -26,6 +28,7 @@ extension ReadChoices {
         }
         roles = assigned.isEmpty ? nil : Dictionary(assigned) { $1 }
         servesClients = lookup(Self.clientsName).first == "yes" ? true : nil
+        waits = lookup(Self.waitName).contains("yes") ? true : nil
         groupsEvidence = lookup(Self.groupingName).first == "yes" ? true : nil
     }
 

@@ -44,9 +44,14 @@ package struct TradeRoutes: Sendable {
         router.get(.registryCertificates) {
             try await RegistryCertificatesPage(visit: $0).page($0.form)
         }
-        router.post(.registryCertificates) {
-            try await RegistryCertificatesPage(visit: $0).request($0.values)
+        router.postFiles(.registryCertificates) {
+            try await RegistryCertificatesPage(visit: $0).change($1)
         }
+        router.get(.registryFiles.route) {
+            try await RegistryCertificatesPage(visit: $0).files(of: $0.id, $0.values)
+        }
+        router.get(.facilities) { try await FacilitiesPage(visit: $0).page($0.form) }
+        router.postFiles(.facilities) { try await FacilitiesPage(visit: $0).change($1) }
         router.get(.registry) { try await RegistrarPage(visit: $0).page($0.form) }
         router.get(.registryRequest.route) { try await RegistrarPage(visit: $0).page(of: $0.id) }
         router.loggedIn(.post, .registryRequest.route) { request, visit in

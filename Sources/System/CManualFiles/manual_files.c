@@ -57,6 +57,9 @@ static const unsigned char glossary_md[] = {
 static const unsigned char governance_md[] = {
 #embed "../../Manual/Governance.md"
 };
+static const unsigned char i_recs_md[] = {
+#embed "../../Manual/I-RECs.md"
+};
 static const unsigned char inspections_md[] = {
 #embed "../../Manual/Inspections.md"
 };
@@ -365,6 +368,7 @@ static const drec_manual_file files[] = {
     {"First-day.md", first_day_md, sizeof first_day_md},
     {"Glossary.md", glossary_md, sizeof glossary_md},
     {"Governance.md", governance_md, sizeof governance_md},
+    {"I-RECs.md", i_recs_md, sizeof i_recs_md},
     {"Inspections.md", inspections_md, sizeof inspections_md},
     {"Install.md", install_md, sizeof install_md},
     {"Integrating.md", integrating_md, sizeof integrating_md},

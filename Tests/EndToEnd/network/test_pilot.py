@@ -12,6 +12,7 @@ import shutil
 
 import pytest
 from harness.consortium import Consortium, Member, manual, number_in
+from harness.irec_journey import IRECJourney, days_to_february
 from harness.portal_client import PASSWORD, Client
 from harness.processes import poll
 from harness.settings import ROOT, SEED
@@ -70,7 +71,8 @@ class Pilot(Consortium):
     def the_first_day_needs_no_notice(self):
         self.auditor = self.admit("auditor", "Clear View Audits")
         self.metering = self.admit("metering-operator", "Rift Metering")
-        registrar = self.admit("registry", "Example Registry").split()[-1]
+        self.registrar = self.admit("registry", "Example Registry")
+        registrar = self.registrar.split()[-1]
         line = manual("First-day", "programme set", {"/usr/share/drec/genesis": f"'{ROOT}/Genesis'", "A7": registrar})
         self.approve(number_in(self.first.sign(line)), "south", "east")
         self.seller = self.register("developer", self.south)
@@ -262,6 +264,19 @@ class Pilot(Consortium):
         assert node.get("/v1/devices/D4")["waitingWattHours"] == self.paused
         node.drec(f"transfer 1000kWh --to {small.split()[-1]}" + self.cheat)
 
+    def small_devices_earn_irecs(self):
+        self.pass_days(days_to_february(self.today + datetime.timedelta(10)))
+        for attestor in self.auditor, self.metering:
+            self.approve(number_in(self.first.sign(f"attestor allow {attestor.split()[-1]}")), "south", "east")
+        self.pass_days(10)
+        people = {"auditor": self.auditor, "metering": self.metering, "registrar": self.registrar}
+        for name, kind in ("owner", "developer"), ("acme", "buyer"), ("beta", "buyer"):
+            people[name] = self.register(kind, self.first, name)
+        self.catch_up(self.first.observer)
+        journey = IRECJourney(self, people)
+        journey.play()
+        self.generated.update(journey.generated)
+
     def the_books_agree(self):
         poll("all nodes agree", lambda: len({service.get("/v1/status")["headHash"] for service in self.running}) == 1)
         node = self.members["fifth"].observer
@@ -292,4 +307,5 @@ def test_a_year_of_a_pilot():
     pilot.a_member_loses_its_disk()
     pilot.the_buyer_reports()
     pilot.a_cheat_cannot_stop_its_recall()
+    pilot.small_devices_earn_irecs()
     pilot.the_books_agree()

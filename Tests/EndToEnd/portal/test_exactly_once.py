@@ -17,7 +17,7 @@ from harness.processes import poll
 
 pytestmark = pytest.mark.heavy
 
-REDEMPTION = {"deed": "use", "beneficiary": "Canteen", "location": "KEN", "purpose": "Monthly"}
+REDEMPTION = {"deed": "use", "beneficiary": "Canteen", "location": "KEN", "purpose": "Monthly", "anyYear": "yes"}
 DEVICES = "externalId,address,latitude,longitude,countryCode,capacity,commissioningDate,deviceDescription\n"
 
 

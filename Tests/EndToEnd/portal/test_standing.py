@@ -27,7 +27,9 @@ LISTS = ["/v1/lots", "/v1/redemptions", "/v1/retirements", "/v1/offers", "/v1/ea
 OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{id}", "/v1/eacs/{id}",
                 "/v1/drecs/{id}", "/v1/drecs/{id}/provenance", "/v1/accounts/{id}/supply",
                 # Compared in cli/test_sales.py.
-                "/v1/sales", "/v1/sales/{id}", "/v1/threads"]
+                "/v1/sales", "/v1/sales/{id}", "/v1/threads",
+                # Faulty energy has no step but the report of its recall: see portal/test_irecs.py.
+                "/v1/registry-tasks"]
 #: They name D-RECs without a verdict: the history never changes, a selection has only available ones, and a double
 #: claim or a recall is itself the reason for a verdict. An inspection is about the energy at its draw.
 WITHOUT_STANDING = re.compile(

@@ -57,6 +57,20 @@ package struct SampleMarket: MarketGateway, DocumentGateway {
             ? MarketListing(number, seller: seller, page: nil, devices: .init()) : nil
     }
 
+    package func registryTasks(of account: AccountID?) async throws -> [RegistryTask] {
+        DRECRange("EAC101-2021-1").map {
+            [RegistryTask(.apply, by: AccountID(2), $0, programme: 1)]
+        } ?? []
+    }
+
+    package func waiting(for reservation: LogIndex, of owner: AccountID?) async throws
+        -> ReservationWaiting
+    { ReservationWaiting() }
+
+    package func messages(numbered number: Digest, of author: AccountID, authorization: String)
+        async throws -> (messages: [LogIndex], checkedBefore: UInt64)
+    { ([Self.document.number], 13) }
+
     package func thread(of document: LogIndex) -> ThreadRecord? {
         page(document).map { _ in ThreadRecord(documents: [Self.document], sales: [Self.sale]) }
     }

@@ -71,7 +71,8 @@ import Verifier
         table["/v1/suspended-devices"] = ("/v1/suspended-devices?devices=D1", forAMoment)
         table["/v1/replacements"] = ("/v1/replacements?producer=A2", forAMoment)
         table["/v1/recall-plan"] = ("/v1/recall-plan?devices=D1", forAMoment)
-        table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
+        table["/v1/registry-tasks"] = ("/v1/registry-tasks", forAMoment)
+table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
         for (kind, id) in [
             ("accounts", "A2"), ("devices", "D1"), ("projects", "P101"),
             ("drecs", "DREC101-2021-4"), ("documents", "12"), ("pages", "12"), ("sales", "13"),
@@ -82,7 +83,7 @@ import Verifier
             ("accounts", "A2", ["devices", "lots", "delegations", "transactions", "proof"]),
             ("devices", "D1", ["months", "revisions", "reads", "reservations", "proof"]),
             ("drecs", "DREC101-2021-4", ["provenance", "proof"]), ("redemptions", "2", ["proof"]),
-            ("reservations", "7", ["months", "devices", "deliveries"]),
+            ("reservations", "7", ["months", "devices", "deliveries", "waiting"]),
         ] {
             for part in parts {
                 table["/v1/\(kind)/{id}/\(part)"] = ("/v1/\(kind)/\(id)/\(part)", forAMoment)

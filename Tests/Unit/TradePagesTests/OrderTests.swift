@@ -64,7 +64,7 @@ import Workflows
         let order = try OrderForm.order(values)
         let lots = try await TradingNode(lists: [
             "lots": [TradingSamples.lot("DREC101-2025-1..3001")]
-        ]).trading.lots(for: order)
+        ]).trading.lots(for: order, in: CivilMonth(ordinal: 2025 * 12))
         let view = OrderReviewView(
             order: order, names: AccountNames(), kilowattHours: order.amount(of: lots),
             hasOlderOrders: true, values: values)

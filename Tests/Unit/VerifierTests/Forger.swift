@@ -45,7 +45,9 @@ struct Forger {
     var header: ProtoHeader
     private let original: ProofFile
 
-    private static let signers = ["initiative", "developer", "buyer", "agent", "east", "west"].map {
+    private static let signers = [
+        "initiative", "developer", "buyer", "agent", "east", "west", "registrar",
+    ].map {
         key($0)
     }
 

@@ -20,6 +20,8 @@ struct ProofChain {
     let directory: String
     let store: ChainStore
     var replica: ChainReplica
+    /// Describes the latest block's results, for a failure's message.
+    private(set) var lastOutcomes: () -> String = { "" }
 
     var genesis: [UInt8] { network.genesis.json.canonicalBytes }
 
@@ -67,17 +69,20 @@ struct ProofChain {
             try Transaction(decoding: $0, network: network.genesis.hash)
         }
         let current = replica
+        var describe = lastOutcomes
         let block = try store.advance { access -> FinalBlock in
             let (draft, outcomes) = try current.propose(
                 decoded, now: now,
                 on: ChainReplica.FinalState(leaves: access, bucket: access.bucket),
                 evenIfEmpty: true)
             #expect(outcomes.count == transactions.count)
+            describe = { "\(outcomes)" }
             let block = try #require(draft)
             let final = block.finalised(by: votes(for: block.subject, of: current.authorities))
             try access.write(final)
             return final
         }
+        lastOutcomes = describe
         try replica.advance(to: block)
         return block
     }

@@ -172,6 +172,52 @@ struct SaleProofTests {
         try chain.remove()
     }
 
+    @Test("Only certificates that were in escrow need format 10, and they stay certificates")
+    func certified() throws {
+        var chain = try ProofChain.selling()
+        var parameters = GenesisDocument.localParameters
+        parameters.rules = 10
+        try chain.act(.setParameters(.with { $0.parameters = parameters }), as: 1)
+        try chain.act(
+            Sample.registration("registrar", .registry), as: 1, and: ["registrar"], after: 60)
+        try chain.act(Sample.irecProgramme(registrar: 8), as: 1, after: 60)
+        try chain.act(
+            .submitReads(.init()), as: 5,
+            reads: [Sample.history(1, "2021-04-01", "2021-05-01", 7_000_000)], after: 120)
+        try chain.act(Sample.requestIRECs(chain.range(1_001, 7_000)), as: 5, after: 120)
+        let endings: [Standing.Verdict?] = [nil, nil, .offered, .available, .retired]
+        for (index, verdict) in endings.enumerated() {
+            let range = try chain.range(UInt64(index) * 1_000 + 1_001, UInt64(index + 2) * 1_000)
+            try chain.act(Sample.recordIRECs(range, from: UInt64(index + 1)), as: 8, after: 120)
+            let before = try chain.prove(range, keepingIn: "irecs")
+            #expect(before.file.version != .tenth)
+            let request = chain.replica.head.frontier.size
+            try chain.act(Sample.commit(.request, to: [5]), as: 6, after: 120)
+            try chain.act(
+                Sample.openSale(
+                    request, [ProtoRange(range)], to: 6,
+                    payBy: Sample.beginning / 1_000 + 30 * 86_400), as: 5, after: 120)
+            switch index {
+            case 0: try chain.act(Sample.settle(request + 1, .deliver), as: 5, after: 120)
+            case 1: try chain.act(Sample.settle(request + 1, .cancel), as: 6, after: 120)
+            case 3: try chain.act(Sample.recordIRECs(range, from: nil), as: 8, after: 120)
+            case 4: try chain.act(Sample.retireIRECs(range), as: 8, after: 120)
+            default: break
+            }
+            let (file, statement) = try chain.prove(range, keepingIn: "irecs")
+            #expect(file.version == .tenth)
+            #expect(statement.worst?.verdict == verdict ?? before.statement.worst?.verdict)
+            var older = file
+            older.version = .ninth
+            #expect(!chain.report(older.bytes).holds)
+            guard index < 2 else { continue }
+            var forger = try Forger(file)
+            forger[request + 2].receipt.events[0].lotsMoved.created[0].status = .active
+            try chain.expect(.lineage, try forger.file(), "escrow \(index) unlocks a certificate")
+        }
+        try chain.remove()
+    }
+
     @Test("Forged sales and consents fail in their step")
     func forgeries() throws {
         let chain = try ProofChain.selling()
@@ -211,7 +257,9 @@ extension ProofChain {
         _ action: Action, as account: UInt64, and others: [String] = [], reads: [ReadRow] = [],
         after seconds: UInt64 = 0
     ) throws {
-        let name = ["initiative", "east", "south", "west", "developer", "buyer"][Int(account) - 1]
+        let name = [
+            "initiative", "east", "south", "west", "developer", "buyer", "agent", "registrar",
+        ][Int(account) - 1]
         let bytes = network.signed(action, as: account, by: [name] + others, reads: reads)
         try make([bytes], now: (Self.switched + seconds) * 1_000)
     }

@@ -10,7 +10,7 @@ import Testing
 
 private let redemption = [
     "deed": "use", "share": "50", "beneficiary": "The Otieno family", "location": "KEN",
-    "purpose": "Our own electricity",
+    "purpose": "Our own electricity", "anyYear": "yes",
 ]
 
 /// Midnight UTC, when orders are due.
@@ -66,6 +66,16 @@ extension RoutineTests {
             #expect(try await member.notices(.orderDone, of: .owner).count == 3)
             #expect(
                 try await member.user(.owner).text("/my/orders").contains("January 2028: 10 kWh"))
+        }
+    }
+
+    @Test func `an order leaves energy of another year alone, unless asked`() async throws {
+        try await TestMember.run { member in
+            try await member.generate(80)
+            try await member.order(redemption.filter { $0.key != "anyYear" })
+            try await member.run(at: midnight(2027, 12, 5))
+            try await member.run(at: midnight(2028, 2, 5))
+            #expect(try await member.redemptions() == [20, 40])
         }
     }
 

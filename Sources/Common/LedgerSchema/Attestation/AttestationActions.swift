@@ -83,8 +83,8 @@ package enum RouteActions {
 /// Readings that attestors vouch for.
 package enum AttestationActions {
     package static let openProject = Action(
-        AnyAction.openProject, Phrase("Open an attested pool"),
-        sentence: Phrase("{who} opened an attested pool")
+        AnyAction.openProject, Phrase("Open a facility’s pool"),
+        sentence: Phrase("{who} opened a facility’s pool")
     ) {
         Field(
             "programme", "Programme", .number, at: \.programme,
@@ -99,6 +99,8 @@ package enum AttestationActions {
             "successor", "Device taken over", .laterDevice, at: \.successor, or: 0,
             hint: Phrase(
                 "Your device from drec device take-over, to reopen its predecessor's facility."))
+        Field("country", "Country", Kind.country.later { $0.isEmpty }) { $0.country }
+        Field("attested", "Attested", Kind.flag.later { !$0 }) { $0.attested }
     }
 
     static let assignDevices = Action(

@@ -72,7 +72,7 @@ extension PoolRecord: NumberedItem {
         Field("entry", "Created by", .entry) { $0.value.entry }
         Field(
             "programme", "Programme", .numberOrNone,
-            about: "Of a project whose energy attestors vouch for; null for others."
+            about: "Of a facility; null for others."
         ) { $0.value.programme }
         Field("region", "Region", .textOrNone, about: "ISO 3166-2.") { $0.value.region }
         Field("facility", "Facility at the registry", .textOrNone) { $0.value.facility }

@@ -32,6 +32,12 @@ extension DocumentRecord: NumberedItem {
         Field("time", "Time", .time) { $0.value.time }
         Field("withdrawn", "Withdrawn", .flag) { $0.value.withdrawn }
         Field("sale", "Sale", .entryPlusOne, about: "That a request opened.") { $0.value.sale }
+        Field("certificates", "Certificates", Kind.list(.drecs).later { $0.isEmpty }) {
+            $0.value.certificates
+        }
+        Field("step", "Step", Kind<ProtoRegistryStep>.choice.later { $0 == .unspecified }) {
+            $0.value.step
+        }
     }
 
     package static let list: ListDescription<DocumentRecord> = ListDescription(
@@ -74,6 +80,13 @@ enum DocumentActions {
         Field("commitment", "Commitment", .hashOrNone, about: "Null withdraws.") { $0.commitment }
         Field("readers", "Readers", .list(.account)) { $0.readers }
         Field("thread", "Thread", .entryPlusOne) { $0.thread }
+        Field("certificates", "Certificates", Kind.list(.drecs).later { $0.isEmpty }) {
+            $0.certificates
+        }
+        Field("step", "Step", Kind<ProtoRegistryStep>.choice.later { $0 == .unspecified }) {
+            $0.step
+        }
+        Field("checkedBefore", "Invoice number checked up to", .laterNumber) { $0.checkedBefore }
     }
 
     static let committed: Event<ProtoDocumentCommitted> = Event<ProtoDocumentCommitted>(
@@ -97,6 +110,7 @@ extension ProtoDocumentKind: Labelled {
         case .message: Phrase("Message")
         case .case: Phrase("Case")
         case .claim: Phrase("Claim")
+        case .registry: Phrase("Step at a registry")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }

@@ -46,6 +46,7 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case documentStarts = 104
     /// A look-up by the head of the commitment.
     case documentCommitment = 105
+    case documentPool = 106
     case saleSeller = 110
     case saleBuyer = 111
     case saleStatus = 112
@@ -75,6 +76,6 @@ package enum Facet: Int64, CaseIterable, Sendable {
 
     /// Facets that a query may name although its list has no filter for them.
     package static let lookups: [Facet] = [
-        .deviceMeter, .deviceLikeness, .projectFacility, .documentCommitment,
+        .deviceMeter, .deviceLikeness, .projectFacility, .documentCommitment, .documentPool,
     ]
 }

@@ -15,8 +15,15 @@ package struct Oversight: Sendable {
     package var pausedBy: UInt64 = 0
     /// The reviewer of a device's approval that has ended; 0 for none.
     package var formerReviewer: UInt64 = 0
+    /// The entry that ended it.
+    package var approvalEnded: UInt64 = 0
     /// The capacity that a reviewer has approved in this UTC year.
     package var approvedWatts: UInt64 = 0
+    package var declaration: ProtoDeclarationValue?
+    /// The energy that an owner can still have issued as declared, if approvals are required.
+    package var allowanceWattHours: UInt64 = 0
+    /// The facilities that a device's readings belong to.
+    package var ties: [ProtoFacilityTie] = []
 
     package init() {}
 
@@ -25,6 +32,13 @@ package struct Oversight: Sendable {
         Field("waitingWattHours", "Waiting", Kind.wattHours.later) { $0.waitingWattHours }
         Field("pausedByRecall", "Paused by recall", Kind.entry.later) { $0.pausedBy }
         Field("formerReviewer", "Former reviewer", Kind.account.later) { $0.formerReviewer }
+        Field("approvalEndedByEntry", "Approval ended by", Kind.entry.later) { $0.approvalEnded }
+        Field("facilities", "Facility", Kind.list(.record(tie)).later { $0.isEmpty }) { $0.ties }
+    }
+
+    private static let tie: Fields<ProtoFacilityTie> = .init {
+        Field("from", "From", .time) { $0.from }
+        Field("pool", "Pool", .optional(.project)) { $0.project == 0 ? nil : $0.project }
     }
 
     private static let terms: Fields<ProtoDeviceApproval> = Fields {
@@ -40,6 +54,12 @@ package struct Oversight: Sendable {
 
     static let accountFields: Fields<Oversight> = Fields {
         Field("approvedWatts", "Approved this year", Kind.watts.later) { $0.approvedWatts }
+        Field("declaration", "Declaration", .later(.record(DeclarationActions.value))) {
+            $0.declaration
+        }
+        Field("allowanceWattHours", "Allowance left", Kind.wattHours.later) {
+            $0.allowanceWattHours
+        }
     }
 
     static let approval: Fields<ProtoReviewValue> = Fields("Approval") {

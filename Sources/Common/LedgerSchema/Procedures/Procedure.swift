@@ -35,6 +35,10 @@ package enum Procedure: String, CaseIterable, Sendable {
     case drawSample = "inspection-draw"
     case recordVisit = "inspection-record"
     case publishInspection = "inspection-publish"
+    case declare = "account-declare"
+    case openFacility = "pool-open"
+    case requestCertificates = "registry-request"
+    case finishStep = "registry-done"
 
     package static let invoiceFields: [RequestField] = [
         .invoiceNumber, .address, .bank, .taxRate, .taxNote, .paymentDays,
@@ -74,13 +78,22 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .drawSample: "As a reviewer, draw a secret random sample of devices to visit."
         case .recordVisit: "Record what the visit of a drawn device found."
         case .publishInspection: "Publish an inspection's plan, sample and bound."
+        case .declare: "Declare who owns your energy's attributes, or name your trade account."
+        case .openFacility:
+            "Open the pool of a facility that a registry knows, and tie devices to it."
+        case .requestCertificates:
+            "Request those of the named registry certificates that are due."
+        case .finishStep: "Report a step that you have taken at the registry, with its file."
         }
     }
 
     /// The field that names what it acts on.
     package var subject: RequestField? {
         switch self {
-        case .request, .publish, .send, .recover, .veto, .drawSample: nil
+        case .request, .publish, .send, .recover, .veto, .drawSample, .declare, .openFacility,
+            .requestCertificates:
+            nil
+        case .finishStep: .certificates
         case .recordVisit, .publishInspection: .inspection
         case .release: .reservation
         case .openRecall: .devices
@@ -100,7 +113,7 @@ package enum Procedure: String, CaseIterable, Sendable {
             [
                 .page, .seller, .kilowattHours, .price, .currency, .billing, .note, .region,
                 .country, .offTaker, .deviceKind, .vintage, .minGrade, .firstDay, .lastDay,
-                .orderNumber,
+                .orderNumber, .irec, .tradeAccount,
             ]
         case .counter: [.price, .kilowattHours, .note]
         case .agree: [.orderNumber]
@@ -115,9 +128,19 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .publish:
             [
                 .page, .name, .story, .place, .peopleServed, .goals, .devices, .spot, .forward,
-                .minimumOrder, .price, .currency, .removePhotos, .consent,
+                .minimumOrder, .price, .currency, .removePhotos, .consent, .irecPrice,
+                .ownAttributes, .notTraded,
             ]
-        case .send: [.to, .subject, .note, .devices, .thread, .replaces, .ownAttributes]
+        case .send:
+            [.to, .subject, .note, .devices, .thread, .replaces, .ownAttributes, .notTraded]
+        case .declare: [.ownAttributes, .notTraded, .tradeAccount]
+        case .openFacility:
+            [
+                .programme, .country, .facility, .attested, .devices, .from, .ownAttributes,
+                .notTraded, .tradeAccount,
+            ]
+        case .requestCertificates: [.certificates, .programme]
+        case .finishStep: [.note]
         case .approve:
             [.devices, .from, .meters, .declineOthers, .note, .commitment, .revoke, .confirmed]
         case .reject: [.devices, .note]
@@ -138,6 +161,11 @@ package enum Procedure: String, CaseIterable, Sendable {
     /// The description of a field in a command's help and in OpenAPI.
     package func help(for field: RequestField) -> String {
         switch (self, field) {
+        case (.openFacility, .country): "The facility's country; by default that of its devices."
+        case (.openFacility, .from):
+            "The first day of their energy; by default all that is not issued."
+        case (.declare, .tradeAccount):
+            "Your account's code at the registry, or none. It is public."
         case (.recover, .name): "With --owner A1: the legal name of the initiative's successor."
         case (.openRecall, .from): "The first day of the false readings; by default all are false."
         case (.openRecall, .until): "The day before which they end; by default they do not."
@@ -164,19 +192,21 @@ package enum Procedure: String, CaseIterable, Sendable {
     package var takesFiles: Bool {
         [
             .accept, .invoice, .credit, .message, .dispute, .publish, .send, .openRecall, .appeal,
-            .recordVisit,
+            .recordVisit, .finishStep,
         ].contains(self)
     }
 
     /// A key needs one of these to try it. The ledger has the last word.
     package var roles: KeyRoles {
         switch self {
-        case .publish: .devices
+        case .publish, .openFacility: .devices
+        case .declare: [.devices, .trading]
+        case .finishStep: [.devices, .trading, .attesting]
         case .send: [.admin, .devices, .attesting]
         case .withdraw: .all
         case .approve, .reject, .dismiss: [.admin, .attesting]
         case .openRecall, .confirmRecall, .drawSample, .recordVisit, .publishInspection: .attesting
-        case .replace: .trading
+        case .replace, .requestCertificates: .trading
         case .appeal, .uphold, .dispute, .release, .suspend, .reinstate, .recover, .veto: .admin
         case .deliver, .cancel: [.trading, .admin]
         case .request, .counter, .agree, .accept, .invoice, .credit, .receipt, .refund, .paid,

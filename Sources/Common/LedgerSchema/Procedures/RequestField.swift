@@ -18,6 +18,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case device, reason, owner, takeoverKey, allowRecovery
     case recall, confirmed, ownAttributes, declineOthers, settled
     case inspection, draws, producer, buyer, deadline, outcome, supported
+    case irec, irecPrice, tradeAccount, notTraded, facility, attested, certificates, anyYear
 
     /// The field for one of ``OriginFilter/names``.
     package init(originName: String) { self = Self(rawValue: originName) ?? .deviceKind }
@@ -35,7 +36,8 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .billing, .note, .address, .bank, .story: .paragraphs
         case .firstDay, .lastDay, .day, .from, .until, .deadline: .day
         case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters,
-            .confirmed, .ownAttributes, .declineOthers, .settled:
+            .confirmed, .ownAttributes, .declineOthers, .settled, .irec, .notTraded, .attested,
+            .anyYear:
             .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         case .minGrade: .choice(ProtoGrade.choices)
@@ -134,6 +136,26 @@ package enum RequestField: String, CaseIterable, Sendable {
                 Phrase("Supported energy, kWh"),
                 Phrase("If it is smaller than reported: what the meter shows for the period.")
             )
+        default: registryTexts
+        }
+    }
+
+    private var registryTexts: (label: Phrase, hint: Phrase?)? {
+        switch self {
+        case .irec: (Phrase("With I-RECs"), Phrase("In whole MWh."))
+        case .irecPrice: (Phrase("Price per MWh with I-RECs"), Phrase("If it differs."))
+        case .tradeAccount:
+            (
+                Phrase("Trade account"),
+                Phrase("Its code at the I-REC registry, if you have one. It is public.")
+            )
+        case .notTraded:
+            (
+                Phrase("This energy is not traded in electricity markets"),
+                Phrase("It is used off grid, or mainly on site.")
+            )
+        case .facility: (Phrase("Facility at the registry"), Phrase("Its code."))
+        case .attested: (Phrase("Attestors check each reading"), nil)
         default: nil
         }
     }
@@ -170,6 +192,8 @@ package enum RequestField: String, CaseIterable, Sendable {
         .replaces: "The number of the device papers to replace.",
         .commitment: "The commitment of the version that you read; by default the latest.",
         .recall: "The recall's number.",
+        .certificates: "Whole MWh, such as EAC104-2026-1..4. Several with commas.",
+        .programme: "The programme's number; by default that of the I-REC.",
         .inspection: "The inspection's number.",
         .confirmed: "Without it the response only says whose D-RECs would be frozen.",
         .revoke: "Revokes the approval instead.",

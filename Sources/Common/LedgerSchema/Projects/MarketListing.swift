@@ -18,6 +18,9 @@ package struct MarketListing: Sendable {
         /// Each reviewer's latest valid review.
         package var reviews: [UInt64: ProtoReviewValue] = [:]
         package var hasEstimates: Bool = false
+        /// Whether some are tied to a facility, so that their future energy can become I-RECs.
+        package var hasFacility: Bool = false
+        package var hasAttested: Bool = false
         package var areOnGrid: Bool = true
         /// Unlike the opposite of ``areOnGrid``, it ignores devices whose connection is not stated.
         package var hasOffGrid: Bool = false
@@ -80,6 +83,10 @@ package struct MarketListing: Sendable {
     package let devices: Devices
     package var offer: OfferRecord?
     package var available: Stock = Stock()
+    /// The whole MWh that are I-RECs, or can be requested as a facility's.
+    package var irecs: Stock = .init()
+    /// The name of the reviewer who checked the seller's papers.
+    package var checkedBy: String?
     /// Whether more may be available, which a node that began from a snapshot cannot tell.
     package var isStockUnknown: Bool = false
 
@@ -97,12 +104,25 @@ package struct MarketListing: Sendable {
     /// The grades of the energy for sale, ascending. Future energy counts as its devices are now.
     package var grades: [ProtoGrade] {
         let future: [ProtoGrade] = sellsForward ? [devices.areReviewed ? .reviewed : .declared] : []
-        return Set(available.grades + future).sorted()
+        return Set(available.grades + irecs.grades + future).sorted()
     }
 
     package var sellsForward: Bool {
         offer == nil && page?.presentation.sellsForward == true && devices.yearlyWattHours > 0
             && seller.value.status == .active && !isRestricted
+    }
+
+    package var sellsForwardIRECs: Bool { sellsForward && devices.hasFacility }
+    package var sellsIRECs: Bool { irecs.kilowattHours > 0 || sellsForwardIRECs }
+
+    /// Whether its page has a price for I-RECs that none of its devices is set up for.
+    package var lacksFacility: Bool {
+        statements.irecPrice != nil && !devices.hasFacility && !devices.hasAttested
+    }
+
+    package var irecPrice: Money? {
+        guard let own = statements.irecPrice else { return price }
+        return Money(own, statements.currency)
     }
 
     /// The price of a MWh; nil if it is on request.
@@ -165,5 +185,12 @@ extension MarketListing: Described {
             $0.price.map { UInt64(clamping: $0.minor) }
         }
         Field("recall", "Recall", .later(.entry)) { $0.recall?.entry.rawValue }
+        Field("irecKilowattHours", "With I-RECs", Kind.kilowattHours.later) {
+            $0.irecs.kilowattHours
+        }
+        Field("forwardIrecs", "Future energy", Kind.flag.later { !$0 }, about: "With I-RECs.") {
+            $0.sellsForwardIRECs
+        }
+        Field("irecPrice", "Price per MWh with I-RECs", .later(.number)) { $0.statements.irecPrice }
     }
 }

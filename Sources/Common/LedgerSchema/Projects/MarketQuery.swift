@@ -22,6 +22,7 @@ package struct MarketQuery: Equatable, Sendable {
     package static let names: [String] =
         OriginFilter.names + [
             "q", "goal", "reviewed", "grid", "since", "forward", "seller", "order", "offset",
+            "irec",
         ]
 
     package var origin: OriginFilter = OriginFilter()
@@ -33,6 +34,7 @@ package struct MarketQuery: Equatable, Sendable {
     package var commissionedSince: UInt16?
     /// Counts as one more vintage.
     package var isForward: Bool = false
+    package var hasIRECs: Bool = false
     package var sellers: Set<AccountID> = []
     package var order: Order = .available
     package var offset: Int = 0
@@ -49,6 +51,7 @@ package struct MarketQuery: Equatable, Sendable {
         isOnGrid = try InvalidFilter.values("grid", value) { flags[$0] }.contains(true)
         commissionedSince = try InvalidFilter.values("since", value) { UInt16($0) }.min()
         isForward = try InvalidFilter.values("forward", value) { flags[$0] }.contains(true)
+        hasIRECs = try InvalidFilter.values("irec", value) { flags[$0] }.contains(true)
         sellers = try InvalidFilter.values("seller", value) { AccountID(argument: $0) }
         order = try InvalidFilter.values("order", value) { Order(rawValue: $0) }.first ?? .available
         offset = Int(try InvalidFilter.values("offset", value) { UInt32($0) }.first ?? 0)
@@ -62,6 +65,7 @@ package struct MarketQuery: Equatable, Sendable {
             "grid": isOnGrid ? "true" : "", "since": commissionedSince.map { "\($0)" } ?? "",
             "seller": sellers.sorted().map(\.description).joined(separator: ","),
             "order": order == .available ? "" : order.rawValue,
+            "irec": hasIRECs ? "yes" : "",
             "offset": offset > 0 ? "\(offset)" : "",
         ]
         return origin.parameters.merging(own.filter { !$0.value.isEmpty }) { first, _ in first }
@@ -87,6 +91,13 @@ package struct MarketResults: Described {
 
 /// A query for the D-RECs that a seller can put into escrow.
 package struct SupplyQuery: Sendable {
+    /// The whole MWh that count as I-RECs. The raw values are published.
+    package enum IRECs: String, CaseIterable, Sendable {
+        case issued
+        /// Also those that are requested, or that are a facility's and can be.
+        case possible
+    }
+
     /// Enough for twenty sales.
     package static let rangeLimit: Int = 20 * LedgerLimits.rangesPerAction
 
@@ -97,6 +108,8 @@ package struct SupplyQuery: Sendable {
     package var sale: LogIndex?
     /// Leaves out the D-RECs with any energy of these devices.
     package var without: DeviceRanges?
+    /// Nil for plain D-RECs.
+    package var irecs: IRECs?
 
     package init(of seller: AccountID, page: LogIndex?, _ origin: OriginFilter) {
         (self.seller, self.page, self.origin) = (seller, page, origin)
@@ -104,8 +117,13 @@ package struct SupplyQuery: Sendable {
 
     package static let answer: Fields<[DRECRange]> = Fields("Supply") {
         Field("kilowattHours", "kWh", .kilowattHours) { $0.reduce(0) { $0 + $1.count } }
-        Field("ranges", "D-RECs", .list(.drecs), about: "The oldest 5,120 ranges.") {
-            $0.prefix(rangeLimit).map { ProtoRange($0) }
+        Field(
+            "ranges", "D-RECs", .list(.drecs),
+            about: "At most 5,120: the oldest, and of those the largest."
+        ) {
+            $0.sorted { ($0.series.vintage, $1.count) < ($1.series.vintage, $0.count) }.prefix(
+                rangeLimit
+            ).map(\.self).oldestFirst.map { ProtoRange($0) }
         }
     }
 }

@@ -21,6 +21,8 @@ package struct ProjectPresentation: Equatable, Sendable {
     package var currency: Currency = .dollar
     /// Minor units per MWh; nil if the price is on request.
     package var price: UInt64?
+    /// The same with I-RECs; nil if they cost no more.
+    package var irecPrice: UInt64?
 
     package init() {}
 
@@ -37,12 +39,14 @@ package struct ProjectPresentation: Equatable, Sendable {
             let devices = DeviceRanges(fields["devices"] ?? ""), devices.count <= Self.deviceLimit,
             let people = number("peopleServed"), let minimum = number("minimumKilowattHours"),
             let price = number("price", upTo: Money.priceLimit),
+            let irecPrice = number("irecPrice", upTo: Money.priceLimit),
             let currency = Currency(fields["currency"] ?? "USD"),
             let goals = try? DevelopmentGoal.set(fields["goals"])
         else { return nil }
         (self.devices, self.currency, self.goals) = (devices, currency, goals)
         (peopleServed, minimumKilowattHours) = (people, minimum)
         self.price = price > 0 ? price : nil
+        self.irecPrice = irecPrice > 0 ? irecPrice : nil
         (sellsSpot, sellsForward) = (fields["spot"] == "true", fields["forward"] == "true")
     }
 
@@ -53,6 +57,7 @@ package struct ProjectPresentation: Equatable, Sendable {
             "devices": devices.text, "spot": "\(sellsSpot)", "forward": "\(sellsForward)",
             "minimumKilowattHours": "\(minimumKilowattHours)", "currency": currency.code,
             "price": price.map { "\($0)" } ?? "",
+            "irecPrice": irecPrice.map { "\($0)" } ?? "",
         ]
     }
 }

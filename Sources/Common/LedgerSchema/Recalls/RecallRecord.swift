@@ -21,7 +21,7 @@ package struct RecallRecord: Sendable {
 
     package var owed: UInt64 { status.isInForce ? value.owed : 0 }
     package var devices: DeviceRanges { DeviceRanges(kept: value.terms.devices) }
-    package var isLive: Bool { status == .open || status.isInForce }
+    package var isLive: Bool { status.isLive }
     package var ranges: [DRECRange] { value.terms.ranges.compactMap { DRECRange($0) } }
 
     /// The last second for its next step; nil once it has ended.

@@ -33,6 +33,7 @@ extension SaleRecord: NumberedItem {
         }
         Field("standing", "Standing", .optional(.verdict)) { $0.parts.map(\.verdict).min() }
         Field("standingParts", "Parts", .list(.record(Standing.Part.fields))) { $0.parts }
+        Field("certified", "Registry certificates", Kind.flag.later { !$0 }) { $0.value.certified }
     }
 
     package static let list: ListDescription<SaleRecord> = ListDescription(

@@ -14,14 +14,21 @@ extension BlockExecution {
     /// It is created by its first energy.
     mutating func pool(like declared: PoolID, _ book: inout EnergyBook) throws -> PoolID {
         guard book.grade != .declared else { return declared }
-        let key: EnergyBook.GradedPool = EnergyBook.GradedPool(like: declared, grade: book.grade)
+        let key: EnergyBook.GradedPool = .init(
+            like: declared, grade: book.grade, facility: book.facility)
         if let known = book.pools[key] { return known }
         guard let value = try state.message(ProtoProjectValue.self, for: .project(declared)) else {
             throw CorruptStateError(key: .project(declared))
         }
         let pool: PoolID =
-            try value.reservation == 0
-            ? ownPool(like: value, grade: book.grade) : reservedPool(like: value, &book)
+            if let facility = book.facility {
+                try value.reservation == 0
+                    ? facility : reservedPool(like: value, of: facility, &book)
+            } else if value.reservation == 0 {
+                try ownPool(like: value, grade: book.grade)
+            } else {
+                try reservedPool(like: value, &book)
+            }
         book.pools[key] = pool
         return pool
     }
@@ -48,7 +55,7 @@ extension BlockExecution {
         for number in book.reservations[entry]?.value.projects ?? [] {
             let other: ProtoProjectValue? = try state.message(
                 ProtoProjectValue.self, for: .project(PoolID(number)))
-            if other?.country == value.country, other?.grade == book.grade {
+            if other?.country == value.country, other?.grade == book.grade, other?.programme == 0 {
                 return PoolID(number)
             }
         }

@@ -6,6 +6,7 @@ import Wire
 struct RowGrades {
     /// By row. Empty if every row is declared.
     fileprivate var grades: [ProtoGrade] = []
+    fileprivate var facilities: [PoolID?] = []
     /// The rows that wait after this entry.
     fileprivate(set) var waiting: RowMarks = RowMarks()
     fileprivate(set) var waitingWattHours: UInt64 = 0
@@ -17,14 +18,8 @@ struct RowGrades {
     fileprivate(set) var suspension: Refusal?
 
     subscript(row: Int) -> ProtoGrade { grades.isEmpty ? .declared : grades[row] }
-}
 
-/// The energy that an owner may still have issued without an approval.
-private struct Allowance {
-    let ownKey: StateKey
-    let sponsorKey: StateKey
-    var left: UInt64
-    var spent: UInt64 = 0
+    func facility(of row: Int) -> PoolID? { facilities.isEmpty ? nil : facilities[row] }
 }
 
 /// Energy is issued if an approval covers it or an allowance has room, and waits otherwise (L48).
@@ -48,7 +43,10 @@ extension BlockExecution {
         var result: RowGrades = RowGrades()
         guard hasRules9 else { return result }
         result.grades = Array(repeating: .declared, count: windows.count)
-        var allowance: Allowance? = try allowance(of: intake.owner, issuance)
+        result.facilities = Array(repeating: nil, count: windows.count)
+        var allowance: Allowance? = try state.allowance(
+            of: intake.owner, context.parameters, at: context.time)
+        if issuance == .byOther { allowance?.left = 0 }
         let restrictions: Restrictions? = try restrictions(of: intake.owner)
         for (row, window) in windows.enumerated() {
             guard waited?.contains(row) ?? true else {
@@ -57,6 +55,8 @@ extension BlockExecution {
             }
             guard window.energy > .zero else { continue }
             let device: ReadIntake.Device = try intakeDevice(window.device, intake: &intake)
+            let facility: PoolID? = try facility(of: window, device.baseline.ties)
+            result.facilities[row] = facility
             var grade: ProtoGrade?
             if issuance != .onArrival, let refusal = try suspension(of: device.id, "reads") {
                 result.suspension = refusal
@@ -70,8 +70,8 @@ extension BlockExecution {
                     issuance == .onArrival && !intake.isCorrection && checked > 0
                     && window.start.rawValue > checked
                     && transaction?.reads[row].meterSignature != nil
-                grade = isSigned ? .signed : .reviewed
-            } else if allowance?.take(window.energy.rawValue) ?? true {
+                grade = isSigned && facility == nil ? .signed : .reviewed
+            } else if facility == nil, allowance?.take(window.energy.rawValue) ?? true {
                 grade = .declared
             }
             try note(grade, of: row, window, device, hasWaited: waited != nil, in: &result)
@@ -116,43 +116,13 @@ extension BlockExecution {
         return watts ?? .max <= device.baseline.approval.watts
     }
 
-    private func isFromFirstDay(_ window: ReadWindow, _ day: UInt64) throws -> Bool {
+    func isFromFirstDay(_ window: ReadWindow, _ day: UInt64) throws -> Bool {
         let start: UInt64 = window.start.rawValue
         guard hasRules10, start < day + Timestamp.secondsPerDay,
             let device = try state.device(window.device, at: window.start)?.value
         else { return start >= day }
         return device.details.isOnOrAfter(
             Timestamp(day), window.start..<window.end, registered: Timestamp(device.registered))
-    }
-
-    /// Nil if declared energy has no limit.
-    private func allowance(of owner: AccountID, _ issuance: Issuance) throws -> Allowance? {
-        guard context.parameters.requiresApprovals(at: context.time) else { return nil }
-        let number: UInt64 = try requireAccount(owner, "account").sponsor
-        let sponsor: AccountID = number == 0 ? .initiative : AccountID(number)
-        var allowance: Allowance = Allowance(
-            ownKey: .limit(of: owner, year: 0),
-            sponsorKey: .limit(of: sponsor, year: CivilDay(context.time).year), left: 0)
-        // Nobody has approved an intermediary, so anybody could make more of them.
-        guard issuance != .byOther, let giver = try state.account(sponsor),
-            giver.kind != .intermediary, giver.status == .active
-        else { return allowance }
-        let own: UInt64 = context.parameters.accountAllowanceWh
-        let shared: UInt64 = context.parameters.sponsorAllowanceWh
-        allowance.left = min(
-            own - min(own, try limit(allowance.ownKey).ownWattHours),
-            shared - min(shared, try limit(allowance.sponsorKey).sponsoredWattHours))
-        return allowance
-    }
-
-    private mutating func spend(_ allowance: Allowance) throws {
-        guard allowance.spent > 0 else { return }
-        var own: ProtoLimitValue = try limit(allowance.ownKey)
-        own.ownWattHours += allowance.spent
-        set(own, for: allowance.ownKey)
-        var shared: ProtoLimitValue = try limit(allowance.sponsorKey)
-        shared.sponsoredWattHours += allowance.spent
-        set(shared, for: allowance.sponsorKey)
     }
 
     /// Takes withdrawn rows off the waiting ones of their submission. No allowance returns.
@@ -177,15 +147,5 @@ extension BlockExecution {
             baseline.waitingWattHours -= min(wattHours, baseline.waitingWattHours)
             setUnlessEmpty(baseline, for: .baseline(device))
         }
-    }
-}
-
-extension Allowance {
-    /// A row is issued whole or not at all.
-    fileprivate mutating func take(_ wattHours: UInt64) -> Bool {
-        guard wattHours <= left else { return false }
-        left -= wattHours
-        spent += wattHours
-        return true
     }
 }

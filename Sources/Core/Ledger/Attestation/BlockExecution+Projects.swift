@@ -8,9 +8,19 @@ extension BlockExecution {
         let owner = try authorise(.devices, for: id)
         guard owner.kind.mayOwnDevices else { throw Refusal(.accountKindNotPermitted, "account") }
         let programme = try requireProgramme(action.programme, "programme")
-        guard programme.attested else {
+        if action.attested || !action.country.isEmpty { try requireRules(10, "country") }
+        guard programme.attested || hasRules10 else {
             throw Refusal(.notEligible, "programme", "It takes energy without attested evidence.")
         }
+        let place: String = action.country.isEmpty ? programme.country : action.country
+        guard !place.isEmpty else {
+            throw Refusal(.notEligible, "country", "Name the facility's country.")
+        }
+        _ = try country(place, "country")
+        guard programme.country.isEmpty || programme.country == place else {
+            throw Refusal(.notEligible, "country", "It takes \(programme.country).")
+        }
+        if !programme.attested { try requireDeclaration(of: id) }
         guard programme.priceMode != .deemed else {
             throw Refusal(.programmeTakesNone, "programme")
         }
@@ -30,7 +40,10 @@ extension BlockExecution {
             }
             break
         }
-        let project = try createProject(of: id, in: programme.country, kind: .attested)
+        let isAttested: Bool = programme.attested || action.attested
+        let project = try createProject(
+            of: id, in: place, kind: isAttested ? .attested : .default,
+            grade: isAttested ? .unspecified : .reviewed)
         guard var value = try state.message(ProtoProjectValue.self, for: .project(project))
         else { return }
         value.programme = action.programme
@@ -42,7 +55,7 @@ extension BlockExecution {
         set(reference, for: .facility(facility))
     }
 
-    /// The attested project that the predecessor of a sold plant fed last (L32).
+    /// The facility that the predecessor of a sold plant fed last (L32).
     private func project(before successor: UInt64, of owner: AccountID) throws -> PoolID? {
         guard successor > 0 else { return nil }
         try requireRules(7, "successor")
@@ -50,6 +63,7 @@ extension BlockExecution {
         guard device.predecessor > 0 else {
             throw Refusal(.saleInvalid, "successor", "\(DeviceID(successor)) took no device over.")
         }
+        if let pool = try state.baseline(of: DeviceID(device.predecessor)).facility { return pool }
         return try attestedAssignment(of: DeviceID(device.predecessor), before: .max)?.project
     }
 
@@ -73,9 +87,9 @@ extension BlockExecution {
         if action.project > 0 {
             let key = StateKey.project(PoolID(action.project))
             guard let project = try state.message(ProtoProjectValue.self, for: key),
-                project.kind == .attested, project.owner == id.rawValue
+                project.isFacility, project.owner == id.rawValue
             else {
-                throw Refusal(.notEligible, "project", "It is not an attested pool of the account.")
+                throw Refusal(.notEligible, "project", "It is not a facility of the account.")
             }
             target = (project, try requireProgramme(project.programme, "project"))
         }
@@ -86,7 +100,8 @@ extension BlockExecution {
                     try checkEligible(device.details, target.project, target.programme)
                     try requireMeasured(device.details, "")
                 }
-                try assign(DeviceID(number), to: action.project, from: action.from)
+                try move(
+                    DeviceID(number), by: action, toAttested: target?.project.kind == .attested)
             } catch let refusal as Refusal {
                 throw refusal.within("devices[\(index)]")
             }
@@ -98,11 +113,26 @@ extension BlockExecution {
         record(.devicesAssigned(event))
     }
 
+    /// A device feeds one facility at a time, whether that is attested or not.
+    private mutating func move(_ device: DeviceID, by action: ProtoAssignDevices, toAttested: Bool)
+        throws
+    {
+        let isChanged: Bool = try tie(
+            device, to: toAttested ? 0 : action.project, from: action.from)
+        if try toAttested || !hasRules10
+            || attestedAssignment(of: device, before: .max)?.end ?? 0 > action.from
+        {
+            return try assign(device, to: toAttested ? action.project : 0, from: action.from)
+        }
+        guard isChanged else { throw Refusal(.alreadySo, "") }
+    }
+
     private func checkEligible(
         _ device: ProtoDeviceDetails, _ project: ProtoProjectValue, _ programme: ProtoProgramme
     ) throws {
         guard device.country == project.country else {
-            throw Refusal(.notEligible, "", "The pool is in \(project.country).")
+            throw Refusal(
+                .notEligible, "", "The pool is in \(project.country). Each country needs its own.")
         }
         guard programme.maxWatts == 0 || device.capacityWatts <= programme.maxWatts else {
             throw Refusal(
@@ -113,9 +143,10 @@ extension BlockExecution {
 
     /// A device that grows must not outgrow its project's programme.
     func requireStillEligible(_ id: DeviceID, _ details: ProtoDeviceDetails) throws {
-        guard try isAttested(id), let assignment = try attestedAssignment(of: id, before: .max),
-            let project = try state.message(
-                ProtoProjectValue.self, for: .project(assignment.project))
+        let pool: PoolID? =
+            try isAttested(id)
+            ? attestedAssignment(of: id, before: .max)?.project : state.baseline(of: id).facility
+        guard let pool, let project = try state.message(ProtoProjectValue.self, for: .project(pool))
         else { return }
         try checkEligible(details, project, try requireProgramme(project.programme, "device"))
     }

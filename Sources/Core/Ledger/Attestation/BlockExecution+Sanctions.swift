@@ -17,7 +17,9 @@ extension BlockExecution {
     /// Attested projects take no estimates from payments.
     func requireMeasured(_ details: ProtoDeviceDetails, _ field: String) throws {
         guard hasRules7, details.source == .paymentEvent else { return }
-        throw Refusal(.notEligible, field, "Energy derived from payments cannot be attested.")
+        throw Refusal(
+            .notEligible, field,
+            "Energy derived from payments cannot be attested, or join a facility.")
     }
 
     /// The part of an account's balance, in µEDM, that it cannot spend because it is an attestor.

@@ -181,6 +181,8 @@ package struct BlockExecution {
         case .setRoutePolicy(let action): try setRoutePolicy(action, by: account)
         case .setProgramme(let action): try setProgramme(action, by: account)
         case .commentOnProposal(let action): try comment(action, by: account)
+        case .declare(let action): try declare(action, by: account)
+        case .waiveAllowance: try waiveAllowance(of: account)
         case .setRate(let action): try setRate(action, by: account)
         case .setAttestor(let action): try setAttestor(action, by: account)
         case .openProject(let action): try openProject(action, of: account)

@@ -103,6 +103,7 @@ extension BlockExecution {
             guard let device = latest else { continue }
             let assignments = try localized(device.assignments, for: window)
             book.grade = grades[row]
+            book.facility = grades.facility(of: row)
             try window.forEachYear(wholeIn: vintages[row]) { part in
                 guard assignments.isEmpty else {
                     return try divide(

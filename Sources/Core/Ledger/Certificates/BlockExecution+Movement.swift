@@ -150,9 +150,16 @@ extension BlockExecution {
         if let mark = piece.mark, !movement.takesRecalled {
             throw Refusal(.frozen, "", "Recall \(mark.recall) has marked \(part()).")
         }
-        if isIssued {
-            try requireIssued(piece.series, from: serial, to: min(piece.last, range.last.rawValue))
+        guard isIssued else { return }
+        var issued: DRECRange = part()
+        // A dismissed recall can leave one certificate in several lots.
+        if hasRules10,
+            let whole = DRECRange(series: piece.series, eacs: issued.touchedEACs)?.intersection(
+                range)
+        {
+            issued = whole
         }
+        try requireIssued(piece.series, from: issued.first.rawValue, to: issued.last.rawValue)
     }
 
     /// Cuts a piece into what lies before the range, in it and behind it; gives the next serial.

@@ -79,6 +79,7 @@ extension BlockExecution {
         }
         if hasRules7, action.details.source == .paymentEvent,
             try attestedAssignment(of: device, before: .max)?.end ?? 0 > effective
+                || state.baseline(of: device).facility != nil
         {
             try requireMeasured(action.details, "details.source")
         }

@@ -9,6 +9,8 @@ extension BlockExecution {
             throw Refusal(.documentInvalid, "kind")
         }
         try checkCommitment(action.commitment, "commitment")
+        try checkRegistryStep(of: action)
+        try noteInvoice(action, by: id)
         let number: LogIndex = action.document == 0 ? nextIndex : LogIndex(action.document - 1)
         let value: ProtoDocumentValue =
             try action.commitment.isEmpty
@@ -22,6 +24,38 @@ extension BlockExecution {
         event.thread = value.thread == 0 ? number.rawValue : value.thread - 1
         event.withdrawn = value.withdrawn
         record(.documentCommitted(event))
+    }
+
+    /// Whose turn a step was is left to its readers, since it moves nothing here (L78).
+    private func checkRegistryStep(of action: ProtoCommitDocument) throws {
+        guard action.kind == .registry, !action.commitment.isEmpty else {
+            guard action.certificates.isEmpty, action.step == .unspecified else {
+                throw Refusal(.documentInvalid, "certificates")
+            }
+            return
+        }
+        try requireRules(10, "kind")
+        guard ProtoRegistryStep.allCases.dropFirst().contains(action.step), action.thread == 0,
+            try checkRanges(action.certificates).allSatisfy({ $0.eacs != nil })
+        else {
+            throw Refusal(.documentInvalid, "step", "It names a step and whole MWh.")
+        }
+    }
+
+    /// The ledger cannot read an invoice's number, but it can tell that the author's check of it
+    /// has missed another invoice (L79).
+    private mutating func noteInvoice(_ action: ProtoCommitDocument, by id: AccountID) throws {
+        guard action.checkedBefore > 0 else { return }
+        try requireRules(10, "checked_before")
+        guard action.kind == .message else { throw Refusal(.documentInvalid, "checked_before") }
+        var own: ProtoLimitValue = try limit(.limit(of: id, year: 0))
+        guard own.lastInvoice < action.checkedBefore else {
+            throw Refusal(
+                .documentInvalid, "checked_before", "Another invoice was sent meanwhile.",
+                limit: own.lastInvoice)
+        }
+        own.lastInvoice = nextIndex.rawValue
+        set(own, for: .limit(of: id, year: 0))
     }
 
     func requireDocument(_ number: LogIndex, _ field: String) throws -> ProtoDocumentValue {
@@ -63,6 +97,8 @@ extension BlockExecution {
         value.commitment = action.commitment
         value.readers = action.readers
         value.thread = action.thread
+        value.certificates = action.certificates
+        value.step = action.step
         value.entry = nextIndex.rawValue
         value.time = context.time.rawValue
         return value
@@ -99,7 +135,7 @@ extension BlockExecution {
     private func checkReaders(of action: ProtoCommitDocument, author: AccountID) throws {
         let readers: [UInt64] = action.readers
         // Nobody but its author may read an inspection's plan.
-        let fewest: Int = hasRules9 && action.kind == .case ? 0 : 1
+        let fewest: Int = hasRules9 && [.case, .registry].contains(action.kind) ? 0 : 1
         let allowed: ClosedRange<Int> =
             [.page, .claim].contains(action.kind) ? 0...0 : fewest...LedgerLimits.documentReaders
         guard allowed.contains(readers.count), !readers.contains(author.rawValue),

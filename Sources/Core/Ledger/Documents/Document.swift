@@ -81,6 +81,11 @@ package struct Document: Equatable, Sendable {
         return Digest.tagged(.document, payload + profile.root.bytes)
     }
 
+    /// Numbers that differ only in case are the same.
+    package static func hash(ofInvoiceNumber number: String) -> Digest {
+        Digest.sha256(Array(number.lowercased().utf8))
+    }
+
     /// The root of a ``ProfileRequest`` that reads or uploads a document.
     ///
     /// It covers the TLS key of the user's node, so no other member can reuse the request.

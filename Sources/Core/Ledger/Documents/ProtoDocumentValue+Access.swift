@@ -15,6 +15,7 @@ extension ProtoDocumentKind {
         case .evidence: [.devices, .attesting]
         case .request, .message, .claim: .trading
         case .case: .admin
+        case .registry: [.devices, .trading, .attesting]
         case .unspecified, .UNRECOGNIZED: []
         }
     }

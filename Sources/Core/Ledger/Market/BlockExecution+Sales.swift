@@ -11,6 +11,9 @@ extension ProtoSaleStatus {
 }
 
 extension ProtoSaleValue {
+    /// The status of its lots before and after the escrow.
+    var lotStatus: ProtoLotStatus { certified ? .registryLocked : .active }
+
     /// The last second in which the seller cannot cancel.
     package var sellerBoundUntil: UInt64 {
         paid == 0 ? payBy : paid + LedgerLimits.paidSaleSeconds
@@ -29,13 +32,19 @@ extension BlockExecution {
             throw Refusal(.escrowInvalid, "pay_by", "The deadline must be 7 to 60 days ahead.")
         }
         let ranges: [DRECRange] = try checkRanges(action.ranges)
-        // Attested energy can freeze, which must not happen between payment and delivery.
-        for project in Set(ranges.map(\.series.project)).sorted()
-        where try state.message(ProtoProjectValue.self, for: .project(project))?.kind == .attested {
-            throw Refusal(.escrowInvalid, "ranges", "\(project) is attested: offer it for EDM.")
+        var sale: ProtoSaleValue = .init()
+        sale.certified =
+            try hasRules10
+            && state.lot(holding: ranges[0].first, of: ranges[0].series)?.value.status
+                == .registryLocked
+        for pool in Set(ranges.map(\.series.project)).sorted() {
+            try requireSellable(pool, isCertified: sale.certified)
         }
-        try move(ranges, LotMovement(.escrow, from: id, into: .listed))
-        var sale: ProtoSaleValue = ProtoSaleValue()
+        try move(
+            ranges,
+            LotMovement(
+                .escrow, from: id, outOf: sale.lotStatus, into: .listed, takesIssued: sale.certified
+            ))
         sale.seller = id.rawValue
         sale.buyer = action.buyer
         sale.request = action.request
@@ -45,6 +54,16 @@ extension BlockExecution {
         sale.count = try ranges.reduce(0) { try checkedSum($0, $1.count, "ranges") }
         sale.opened = now
         store(sale, at: nextIndex)
+    }
+
+    /// Attested energy can freeze between payment and delivery. Only the certificates of a
+    /// programme that also takes other energy are sold by invoice nonetheless (L76).
+    private func requireSellable(_ pool: PoolID, isCertified: Bool) throws {
+        guard let value = try state.message(ProtoProjectValue.self, for: .project(pool)),
+            value.kind == .attested,
+            try !isCertified || requireProgramme(value.programme, "ranges").attested
+        else { return }
+        throw Refusal(.escrowInvalid, "ranges", "\(pool) is attested: offer it for EDM.")
     }
 
     private mutating func useRequest(of action: ProtoOpenSale, seller: AccountID) throws {
@@ -101,9 +120,35 @@ extension BlockExecution {
         }
         let delivers: Bool = action.step == .deliver
         if delivers { try requireActiveBuyer(AccountID(sale.buyer)) }
+        try close(sale, at: entry, delivers: delivers, isDebt: isDebt)
+    }
+
+    /// Cancels the sales of certificates that their registry has cancelled or redeemed.
+    mutating func endEscrows(of range: DRECRange) throws {
+        guard hasRules10 else { return }
+        var count: Int = 0
+        for lot in try lots(of: range) where lot.value.status == .listed {
+            let entry: LogIndex = .init(lot.value.entry)
+            guard let sale = try state.message(ProtoSaleValue.self, for: .sale(entry)),
+                sale.status.isOpen
+            else { continue }
+            count += sale.ranges.count
+            guard count <= LedgerLimits.lotsConsumedPerTransaction else {
+                throw Refusal(.tooManyLots, "last", "Some of their sales must be cancelled first.")
+            }
+            try recountDebts(ownRecalls(in: sale), of: sale, for: .cancel)
+            try close(sale, at: entry, delivers: false, isDebt: false)
+        }
+    }
+
+    private mutating func close(
+        _ open: ProtoSaleValue, at entry: LogIndex, delivers: Bool, isDebt: Bool
+    ) throws {
+        var sale: ProtoSaleValue = open
         var movement: LotMovement = .init(
             delivers ? .deliver : .cancelSale, from: AccountID(sale.seller),
-            to: delivers ? AccountID(sale.buyer) : nil, outOf: .listed)
+            to: delivers ? AccountID(sale.buyer) : nil, outOf: .listed, into: sale.lotStatus,
+            takesFrozen: sale.certified && !delivers)
         movement.deliversDebt = isDebt
         try move(try checkRanges(sale.ranges), movement)
         sale.status = delivers ? .delivered : .cancelled

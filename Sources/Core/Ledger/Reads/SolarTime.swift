@@ -1,5 +1,5 @@
 import Primitives
-import Wire
+package import Wire
 
 /// A device's time by the sun: UTC plus four minutes for each degree east (L38).
 ///
@@ -14,7 +14,7 @@ struct SolarTime {
     ]
 
     /// Seconds ahead of UTC, less than a day.
-    private let offset: Int64
+    fileprivate let offset: Int64
 
     init(_ details: ProtoDeviceDetails) {
         var longitude = Int64(details.longitudeE2)
@@ -47,6 +47,13 @@ struct SolarTime {
             start + SolarTime.widestOffset < midnight && midnight + SolarTime.widestOffset < end
         guard midnight.isMultiple(of: Timestamp.secondsPerDay), !crosses else { return midnight }
         return midpoint(of: window) < midnight ? max(midnight, end) : min(midnight, start)
+    }
+}
+
+extension ProtoDeviceDetails {
+    /// The device's own midnight, by the sun, at the start of a UTC day.
+    package func solarStart(of day: UInt64) -> UInt64 {
+        UInt64(clamping: Int64(clamping: day) - SolarTime(self).offset)
     }
 }
 

@@ -16,7 +16,7 @@ extension BlockExecution {
             throw Refusal(.seriesUnknown, "project")
         }
         let fits =
-            value.kind == .attested
+            value.programme > 0
             ? value.programme == action.programme
             : !programme.attested
                 && (programme.country.isEmpty || programme.country == value.country)
@@ -156,6 +156,7 @@ extension BlockExecution {
 
     /// What was retired at the registry first is retired here, whoever holds it.
     private mutating func retireWhatIsLeft(of range: DRECRange) throws {
+        try endEscrows(of: range)
         for lot in try lots(of: range) where lot.value.status == .listed {
             // It is gone if an earlier lot was of the same offer.
             let offer = LogIndex(lot.value.entry)

@@ -49,6 +49,7 @@ extension BlockExecution {
         {
             throw Refusal(.spent, "first", "The registry has retired a part of \(name).")
         }
+        try endEscrows(of: range)
         state.set(nil, for: .certificate(range.series, first: action.first))
         // Older rules let issued certificates be withdrawn; then nothing is left to release.
         if let holder = lots.first?.owner, try !lots.allSatisfy(isWithdrawn) {

@@ -28,6 +28,7 @@ struct EnergyBook {
     struct GradedPool: Hashable {
         let like: PoolID
         let grade: ProtoGrade
+        let facility: PoolID?
     }
 
     let owner: AccountID
@@ -41,6 +42,7 @@ struct EnergyBook {
     var routes = IntakeRoutes()
     /// Of the row that is being placed.
     var grade: ProtoGrade = .declared
+    var facility: PoolID?
     var pools: [GradedPool: PoolID] = [:]
 
     init(owner: AccountID, submitted: Timestamp) {

@@ -21,7 +21,7 @@ extension ProtoReservationValue {
     package var isMet: Bool { terms.target > 0 && completed >= terms.target }
 
     /// Whether readings that came in time may still wait for a reviewer, or to be minted.
-    func awaitsMints(at time: Timestamp) -> Bool {
+    package func awaitsMints(at time: Timestamp) -> Bool {
         !isMet && time.rawValue <= terms.end + terms.lateSeconds + LedgerLimits.mintSeconds
     }
 

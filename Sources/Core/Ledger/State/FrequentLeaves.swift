@@ -119,6 +119,15 @@ extension ProtoBaselineValue {
         resumed = reader.number(8)
         formerSince = reader.number(9)
         excludedReviewer = reader.number(10)
+        if let found = reader.message(11, ProtoFacilityTie.init(from:)) { ties = [found] }
+    }
+}
+
+extension ProtoFacilityTie {
+    init(from reader: inout MessageReader) {
+        self.init()
+        from = reader.number(1)
+        project = reader.number(2)
     }
 }
 

@@ -59,6 +59,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case baselineGroup = 63
     case restriction = 64
     case dealings = 65
+    case declaration = 66
+    case reservedFacility = 67
 
     /// The name in a leaf's path.
     package var name: String {
@@ -74,6 +76,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .registryRetirement: "registry-retirement"
         case .recalledSeries: "recalled-series"
         case .seedBlock: "seed-block"
+        case .reservedFacility: "reserved-facility"
         case .openProposal: "open-proposal"
         case .suspensionPause: "suspension-pause"
         case .monthGroup: "month-group"
@@ -83,7 +86,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
             .yield, .authorities, .pending, .reservation, .intake, .programme, .attestor,
             .verification, .certificate, .facility, .offer, .balance, .supply, .rate, .document,
             .sale, .review, .suspension, .recovery, .limit, .recall, .claim, .debt, .inspection,
-            .proposal, .restriction, .dealings:
+            .proposal, .restriction, .dealings, .declaration:
             String(describing: self)
         }
     }
@@ -92,8 +95,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     package var wordCount: Int {
         switch self {
         case .counters, .supply: 0
-        case .rate, .baselineGroup: 1
-        case .monthGroup, .restriction, .dealings: 2
+        case .rate, .baselineGroup, .declaration: 1
+        case .monthGroup, .restriction, .dealings, .reservedFacility: 2
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
             .verification, .offer, .balance, .document, .sale, .recovery, .recall, .inspection,

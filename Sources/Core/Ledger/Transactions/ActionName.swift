@@ -36,6 +36,8 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case reviewDocument = 56
     case replaceTakeoverKey = 57
     case inspect = 58
+    case declare = 59
+    case waiveAllowance = 60
     case submitReads = 70
     case submitEvidence = 71
     case attest = 72
@@ -124,6 +126,8 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .recordClaim: .recordClaim
             case .recall: .recall
             case .inspect: .inspect
+            case .declare: .declare
+            case .waiveAllowance: .waiveAllowance
             }
     }
 
@@ -149,7 +153,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             .settleSale:
             8
         case .setRate, .recordClaim, .recall, .inspect: 9
-        case .commentOnProposal: 10
+        case .commentOnProposal, .declare, .waiveAllowance: 10
         }
     }
 }

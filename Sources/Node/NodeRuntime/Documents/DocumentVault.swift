@@ -25,6 +25,7 @@ struct DocumentVault: DocumentGateway {
     let node: Digest
     /// False for an observer without a member, from which no reader could fetch.
     let acceptsUploads: Bool
+    let invoiceNumbers: InvoiceNumbers = .init()
 
     var store: DocumentStore { settings.store }
 
@@ -94,6 +95,14 @@ struct DocumentVault: DocumentGateway {
             if let bytes = try await intactFile(hash, part: part, of: record) { return bytes }
         }
         throw DocumentError.unavailable
+    }
+
+    func messages(numbered number: Digest, of author: AccountID, authorization: String) async throws
+        -> (messages: [LogIndex], checkedBefore: UInt64)
+    {
+        try await authorise(
+            authorization, .documentReading, .init(author, number), .message, for: [author])
+        return try await invoiceNumbers.messages(numbered: number, of: author, in: self)
     }
 
     func heldContents(of number: LogIndex) async throws -> Document? {

@@ -9,7 +9,7 @@ struct ListingIndex {
     private typealias Slots = [Int: UInt64]
 
     private enum Term: Hashable {
-        case listed, reviewed, forward, onGrid
+        case listed, reviewed, forward, onGrid, irecs
         case firstYear(Int)
         case seller(AccountID)
         case country(CountryCode)
@@ -69,12 +69,13 @@ struct ListingIndex {
             listing.offer != nil || listing.devices.all.count > 0
         else { return terms }
         var origins: OriginFilter = listing.devices.origins
-        origins.vintages = Set(listing.available.vintages)
+        origins.vintages = Set(listing.available.vintages + listing.irecs.vintages)
         terms.formUnion(
             groups(origins, listing.page?.presentation.goals ?? [], listing.sellsForward).joined())
         terms.formUnion(listing.grades.map(Term.grade))
         if listing.devices.areReviewed { terms.insert(.reviewed) }
         if listing.devices.areOnGrid { terms.insert(.onGrid) }
+        if listing.sellsIRECs { terms.insert(.irecs) }
         return terms.union([.listed, .firstYear(listing.devices.firstYear)])
     }
 
@@ -94,6 +95,7 @@ struct ListingIndex {
         let groups: [[Term]] =
             Self.groups(query.origin, query.goals, query.isForward) + [
                 query.isReviewed ? [.reviewed] : [], query.isOnGrid ? [.onGrid] : [],
+                query.hasIRECs ? [.irecs] : [],
                 query.origin.minGrade == nil ? [] : grades.map(Term.grade),
                 query.sellers.isEmpty ? [.listed] : query.sellers.map(Term.seller),
             ]
@@ -152,7 +154,8 @@ struct ListingIndex {
             case .offTaker(let offTaker): all.offTakers.insert(offTaker)
             case .kind(let kind): all.kinds.insert(kind)
             case .vintage(let vintage): all.vintages.insert(vintage)
-            case .listed, .reviewed, .forward, .seller, .goal, .onGrid, .firstYear, .grade: break
+            case .listed, .reviewed, .forward, .seller, .goal, .onGrid, .firstYear, .grade, .irecs:
+                break
             }
         }
         all.regions = Set(Region.allCases.filter { !$0.countries.isDisjoint(with: all.countries) })

@@ -24,6 +24,7 @@ extension Marketplace: MarketGateway {
         var results: MarketResults = index.search(query)
         for (position, listing) in results.listings.enumerated() where listing.offer == nil {
             results.listings[position].available = try await available(listing, query.origin)
+            results.listings[position].irecs = listing.irecs.accepted(by: query.origin)
         }
         return results
     }
@@ -81,9 +82,13 @@ extension Marketplace: MarketGateway {
     func supply(_ query: SupplyQuery) async throws -> [DRECRange]? {
         let candidates: [DRECRange]? = try await vault.gateway.readNow { access, time in
             guard let entry = query.sale else {
+                if let kind = query.irecs {
+                    return try access.irecs(kind, of: query.seller, at: time)
+                }
                 return try access.sellable(of: query.seller, at: time)
             }
             let sale: SaleRecord? = try access.item(entry.rawValue, at: time)
+            if let sale, sale.value.certified != (query.irecs != nil) { return [] }
             return sale?.parts.filter { !$0.verdict.isFault }.map(\.range).merged
         }
         guard var ranges = candidates else { return nil }
@@ -95,14 +100,16 @@ extension Marketplace: MarketGateway {
             guard !stock.energy.isUnknown(for: number, among: ranges) else {
                 throw GatewayError.beforeHistory("which of the seller's D-RECs are from this page")
             }
-            ranges = ranges.intersecting(stock.energy.drecs(of: number))
+            ranges = try await vault.gateway.read { [ranges, energy = stock.energy] in
+                try $0.parts(of: ranges, on: number, energy)
+            }
         }
         return try await vault.gateway.read { [ranges] access in
             var parts: [DRECRange] = try access.parts(of: ranges, from: query.origin)
             if let devices = query.without { parts = try access.parts(of: parts, without: devices) }
             // A page's energy already leaves out its suspended devices.
-            return try (query.page == nil ? access.withoutSuspendedDevices(parts) : parts)
-                .oldestFirst
+            if query.page == nil { parts = try access.withoutSuspendedDevices(parts) }
+            return (query.irecs == nil ? parts : parts.wholeMegawattHours).oldestFirst
         }
     }
 
@@ -114,6 +121,15 @@ extension Marketplace: MarketGateway {
             throw GatewayError.unavailable("this node's history starts after the reservation")
         }
         return try await vault.gateway.read { try $0.deliveries(to: reservation, by: owner) }
+    }
+
+    func registryTasks(of account: AccountID?) async throws -> [RegistryTask] {
+        try await vault.gateway.readNow { try $0.registryTasks(of: account, at: $1) }
+    }
+
+    func waiting(for reservation: LogIndex, of owner: AccountID?) async throws -> ReservationWaiting
+    {
+        try await vault.gateway.readNow { try $0.waiting(for: reservation, of: owner, at: $1) }
     }
 
     func thread(of document: LogIndex) async throws -> ThreadRecord? {

@@ -37,6 +37,7 @@ struct SellerStock: Sendable {
     private(set) var listings: [MarketListing] = []
     private(set) var energy: PageEnergy = PageEnergy()
     private(set) var sellable: [DRECRange] = []
+    private var irecs: [DRECRange] = []
     /// The end of the account's history; nil before the first update.
     private(set) var history: UInt64?
     private(set) var nextExpiry: UInt64 = .max
@@ -49,7 +50,7 @@ struct SellerStock: Sendable {
 
     func isCurrent(history end: UInt64, _ now: LatestChanges, at time: Timestamp) -> Bool {
         history == end && changes.sanctions == now.sanctions && changes.day == now.day
-            && (!hasOffers || changes == now) && time.rawValue <= nextExpiry
+            && (!hasOffers && irecs.isEmpty || changes == now) && time.rawValue <= nextExpiry
     }
 
     func updated(
@@ -60,7 +61,7 @@ struct SellerStock: Sendable {
         }
         var stock: SellerStock = try await store.read { try readingState(pages, $0, at: time) }
         let doubted: [DRECRange] = try await store.read { try $0.doubtedEarlierDRECs() }
-        try await stock.scan(stock.sellable + doubted, in: store)
+        try await stock.scan(stock.sellable + stock.irecs + doubted, in: store)
         return try await store.read { [stock] in try stock.withListings(pages, $0, at: time) }
     }
 
@@ -87,6 +88,7 @@ struct SellerStock: Sendable {
         stock.changes = try LatestChanges(access, at: time)
         stock.versions = pages.map(\.record.value.entry)
         stock.sellable = pages.isEmpty ? [] : try access.sellable(of: seller, at: time)
+        stock.irecs = pages.isEmpty ? [] : try access.irecs(.possible, of: seller, at: time)
         let areFactsCurrent: Bool =
             stock.changes.devices == changes.devices && stock.changes.sanctions == changes.sanctions
             && stock.changes.day == changes.day
@@ -131,6 +133,8 @@ struct SellerStock: Sendable {
             if page.presentation.sellsSpot, account.value.status == .active {
                 listing.available = try access.stock(
                     of: energy.drecs(of: number).intersecting(sellable))
+                listing.irecs = try access.stock(
+                    of: access.parts(of: irecs, on: number, energy).wholeMegawattHours)
                 listing.isStockUnknown =
                     energy.isUnknown(for: number, among: sellable + doubted)
                     || !energy.drecs(of: number).intersecting(doubted).isEmpty
@@ -155,6 +159,10 @@ struct SellerStock: Sendable {
             stock.listings.append(listing)
         }
         try stock.addRecalls(access, at: time)
+        if let review = account.oversight.review {
+            let name: String? = try access.account(AccountID(review.reviewer))?.legalName
+            for index in stock.listings.indices { stock.listings[index].checkedBy = name }
+        }
         return stock
     }
 

@@ -102,8 +102,9 @@ extension ChainAccess {
         let day: UInt64 =
             approval.firstDay > 0
             ? approval.firstDay : CivilDay(Timestamp(seen.value.registered)).start.rawValue
-        // A local day begins up to 14 hours before that of UTC.
-        var start: UInt64 = day - min(day, 14 * 3_600)
+        // The day begins by UTC, or by local clocks, which are up to three hours ahead of the sun.
+        let midnight: UInt64 = seen.value.details.solarStart(of: day)
+        var start: UInt64 = min(day, midnight - min(midnight, 3 * 3_600))
         for (earlier, next) in zip(revisions, revisions.dropFirst())
         where next.effective <= seen.effective
             && earlier.value.details.capacityWatts > seen.value.details.capacityWatts

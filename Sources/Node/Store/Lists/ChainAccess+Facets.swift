@@ -260,6 +260,9 @@ struct FacetIndex {
             let record: DocumentRecord = DocumentRecord(number: LogIndex(item), value: document)
             indexed.post(record)
             indexed.postings.append(Posting(.documentCommitment, record.commitment.word0, item))
+            indexed.postings += Set(document.certificates.map(\.project)).map {
+                Posting(.documentPool, $0, item)
+            }
         case .sale:
             let sale = try access.decode(ProtoSaleValue.self, value, key)
             indexed.post(SaleRecord(entry: LogIndex(item), value: sale))

@@ -35,11 +35,24 @@ package struct StoredRecords: RecordReader {
         {
             oversight.approvedWatts = used.approvedWatts
         }
+        if case .account(let id) = subject {
+            oversight.declaration = try access.declaration(of: id)
+            if try access.account(id)?.kind.mayOwnDevices == true,
+                let parameters = try access.parameters(at: time)
+            {
+                oversight.allowanceWattHours =
+                    try access.allowance(of: id, parameters, at: time)?.left ?? 0
+            }
+        }
         guard case .device(let id) = subject else { return oversight }
         let baseline: ProtoBaselineValue = try access.baseline(of: id)
         oversight.waitingWattHours = baseline.waitingWattHours
+        oversight.ties = baseline.ties
         oversight.pausedBy = try standing.recalls.pause(of: id, baseline)?.rawValue ?? 0
-        if !baseline.hasApproval { oversight.formerReviewer = baseline.formerReviewer }
+        if !baseline.hasApproval {
+            oversight.formerReviewer = baseline.formerReviewer
+            oversight.approvalEnded = baseline.formerSince
+        }
         if baseline.hasApproval,
             try access.standing(ofReviewer: AccountID(baseline.approval.reviewer)) == .active
         {

@@ -17,6 +17,15 @@ extension ChainAccess {
             .filter { $0.author == author && $0.commitment == commitment }
     }
 
+    /// An author's messages from an entry on, newest first.
+    package func messages(of author: AccountID, from first: UInt64) throws -> [DocumentRecord] {
+        try items(in: [
+            run(.documentAuthor, author.rawValue, descending: true),
+            run(.documentKind, UInt64(ProtoDocumentKind.message.rawValue), descending: true),
+            ItemRun { $0 >= first ? $0 : nil },
+        ]).compactMap { try item($0, at: Timestamp(0)) }
+    }
+
     /// The thread that a document or a sale belongs to.
     package func thread(of entry: LogIndex) throws -> ThreadRecord? {
         let sale: ProtoSaleValue? = try message(ProtoSaleValue.self, for: .sale(entry))

@@ -22,7 +22,7 @@ extension ChainAccess {
             .items.flatMap(\.standing.parts).filter { $0.verdict == .available }.map(\.range).merged
     }
 
-    private func ranges(
+    func ranges(
         _ ranges: [DRECRange], ofProjects accepts: (ProtoProjectValue) -> Bool
     ) throws -> [DRECRange] {
         let projects: Set<PoolID> = try Set(ranges.map(\.series.project)).filter {
@@ -108,11 +108,16 @@ extension ChainAccess {
             facts.firstYear = min(
                 facts.firstYear, CivilDay(Timestamp(device.details.commissioned)).year)
             facts.watts += device.details.capacityWatts
+            if try !facts.hasFacility && baseline(of: id).facility != nil {
+                facts.hasFacility = true
+            }
             if device.details.source == .paymentEvent { facts.hasEstimates = true }
             if try suspension(of: .device(id)) != nil {
                 facts.suspended.insert(id)
             } else if device.status == .active {
-                workingWatts[try promises.freeFrom(id), default: [:]][country, default: 0] +=
+                let free: UInt64 = try promises.freeFrom(id)
+                if free == Timestamp.maximum.rawValue { facts.hasAttested = true }
+                workingWatts[free, default: [:]][country, default: 0] +=
                     device.details.capacityWatts
             }
             guard let review = try validReview(of: .device(id)) else { continue }

@@ -15,7 +15,7 @@ extension ChainAccess {
         for lot in lots {
             try addLeaf(.lot(lot.range.series, first: lot.range.first), &draft)
             guard let recall = lot.recall else { continue }
-            draft.version = .ninth
+            draft.version = max(draft.version, .ninth)
             try addLeaf(.recall(recall), &draft)
         }
         if draft.isPart {

@@ -156,7 +156,27 @@ extension ChainAccess {
         }
     }
 
+    package func waiting(for reservation: LogIndex, of owner: AccountID?, at time: Timestamp) throws
+        -> ReservationWaiting
+    {
+        var waiting: ReservationWaiting = .init()
+        guard let value = try message(ProtoReservationValue.self, for: .reservation(reservation)),
+            value.awaitsMints(at: time), value.terms.start < value.terms.end
+        else { return waiting }
+        let needsApproval: Bool = try parameters(at: time)?.requiresApprovals(at: time) ?? false
+        let records: StoredRecords = .init(access: self, time: time)
+        for device in value.devices.devices where try assignment(of: device, to: value) != nil {
+            guard try owner == nil || lastRevision(of: device)?.value.owner == owner?.rawValue
+            else { continue }
+            waiting.add(try records.oversight(of: .device(device)), needsApproval: needsApproval)
+        }
+        return waiting
+    }
+
     package func openAssignment(of device: DeviceID) throws -> OpenAssignment? {
+        if let tie = try baseline(of: device).ties.last, tie.project > 0 {
+            return OpenAssignment(project: PoolID(tie.project), start: Timestamp(tie.from))
+        }
         guard let (start, given) = try givenTimes(of: device).last,
             given.end == Timestamp.maximum.rawValue,
             try message(ProtoProjectValue.self, for: .project(PoolID(given.project)))?.kind

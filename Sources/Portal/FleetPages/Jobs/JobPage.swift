@@ -43,7 +43,9 @@ struct JobPage: VisitorPage {
                 JobView(
                     model: JobModel(
                         job: job, refusals: jobs.files.refusalSummary(job.id),
-                        timeLeft: jobs.timeLeft(of: job))
+                        timeLeft: jobs.timeLeft(of: job),
+                        pausingRecalls: job.counts.waiting > 0
+                            ? try await client.pausingRecalls(of: job.account) : [])
                 ).page)
         }
         return .page(

@@ -5,6 +5,7 @@ import Markup
 import PortalCore
 import PortalImports
 import PortalKit
+import Primitives
 
 /// A file that is being recorded, or has been.
 struct JobModel {
@@ -12,6 +13,7 @@ struct JobModel {
     /// Nil if there are no refused rows to download.
     var refusals: RefusalSummary?
     var timeLeft: Duration?
+    var pausingRecalls: [LogIndex] = []
 }
 
 /// The progress of a file, and then its result.
@@ -113,6 +115,17 @@ struct JobView {
                     have attested them: see <a>their progress</a>.
                     """,
                     link: .attestations))
+        }
+        if counts.declaredWattHours > 0 {
+            lines.append(
+                tr(
+                    "{energy} kWh have no approval, and get the lowest grade for good: Declared.",
+                    ["energy": PhraseValue.number(counts.declaredWattHours.thousandth)]))
+        }
+        lines += model.pausingRecalls.map {
+            .link(
+                .recall($0),
+                tr("Recall {number} pauses some of your devices", ["number": $0.urlText]))
         }
         return lines + issuance
     }

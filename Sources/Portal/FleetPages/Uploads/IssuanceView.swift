@@ -1,4 +1,5 @@
 import Client
+import FormData
 import Intake
 import Localization
 import Markup
@@ -14,7 +15,7 @@ struct IssuanceView {
     /// Withdrawals, reservations and unchecked rows each move the number that is finally issued.
     private var isExact: Bool {
         found.counts[.unchecked] == nil && found.corrections.before == 0
-            && !found.issuance.hasReservations && !needsApproval
+            && !found.issuance.hasReservations && found.issuance.declaredWattHours == nil
     }
 
     private var needsApproval: Bool {
@@ -26,7 +27,7 @@ struct IssuanceView {
             guard let count = found.counts[outcome].map(HTML.init(count:)) else { return nil }
             return (outcome.label, outcome == .refused ? .link("#problems", count) : count)
         }
-        let isLowerBound = found.counts[.unchecked] != nil || needsApproval
+        let isLowerBound = found.counts[.unchecked] != nil
         let sign = isLowerBound ? "≥ " : isExact ? "" : "≈ "
         return """
             <section class="sticky stack"><div><h2>\(tr("What will be issued"))</h2>
@@ -46,6 +47,12 @@ struct IssuanceView {
         var sentences: [HTML] = [size]
         if found.issuance.hasReservations {
             sentences.append(tr("Reserved energy is issued to its buyer."))
+        }
+        if let declared = found.issuance.declaredWattHours {
+            sentences.append(
+                tr(
+                    "{energy} kWh have no approval, and get the lowest grade for good: Declared.",
+                    ["energy": PhraseValue.number(declared.thousandth)]))
         }
         if needsApproval {
             sentences.append(
@@ -98,6 +105,11 @@ struct IssuanceView {
                 : tr("Record these readings")
         var fields =
             model.choices.hidden + .hidden(JobPage.signatureName, found.outline.signature ?? "")
+        if found.issuance.mayWait == true {
+            fields += .check(
+                ReadChoices.waitName, "yes",
+                tr("Let such energy wait for its approval, from now on"), isOn: false)
+        }
         if model.replaces { fields += .hidden("replace", "yes") }
         return .confirmation(.form(model.job.url, label, fields))
             + .small(

@@ -44,7 +44,7 @@ struct JobResponse: TokenResponse {
                 "reason": .string(row.problem.parameterText),
             ]
         }
-        return [
+        var members: [String: CanonicalJSON] = [
             "id": .integer(job.id), "job": .string(JobResponse.path(job.id)), "state": state,
             "recorded": .integer(Int64(job.counts.recorded)),
             "known": .integer(Int64(job.counts.known)),
@@ -52,5 +52,10 @@ struct JobResponse: TokenResponse {
             "refusedRows": hasRefusedRows ? .string(JobResponse.refusedRowsPath(job.id)) : .null,
             "reason": job.problem.map { .string($0.parameterText) } ?? .null,
         ]
+        if job.counts.waiting > 0 { members["waiting"] = .integer(Int64(job.counts.waiting)) }
+        if job.counts.declaredWattHours > 0 {
+            members["declaredWattHours"] = .unsigned(job.counts.declaredWattHours)
+        }
+        return .object(members)
     }
 }

@@ -54,6 +54,24 @@ extension TokenRequest {
         return Download(file.bytes, name: file.safeName).response()
     }
 
+    func registryTasks() async throws -> ResultResponse {
+        ResultResponse(json: ["items": .array(try await business(.all).registrySteps().map(\.json))]
+        )
+    }
+
+    func registryFiles() async throws -> Response {
+        do {
+            return try await Download(
+                business(.all).registryFiles(of: parameter("id")) { _ in nil },
+                name: "registry-request.zip"
+            ).response()
+        } catch is InvalidRequest {
+            throw TokenProblem(
+                .conflict,
+                "The pool needs a facility, and its owner a trade account: see account-declare.")
+        }
+    }
+
     func perform(_ procedure: Procedure) async throws -> ResultResponse {
         let business: Business = try await business(procedure.roles)
         return try await withForm(procedure.allFields.map(\.rawValue)) {

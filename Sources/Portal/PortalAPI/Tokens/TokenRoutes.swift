@@ -68,6 +68,8 @@ struct TokenRoutes: Sendable {
         route(.get, "\(acting)/sales/{id}") {
             ResultResponse(json: .object(try await $0.business(.trading).report($0.number)))
         }
+        route(.get, "\(acting)/registry-tasks") { try await $0.registryTasks() }
+        direct(.get, "\(acting)/registry-files/{id}") { try await $0.registryFiles() }
         route(.get, "\(acting)/earnings") {
             ResultResponse(json: try await $0.business(.trading).earnings().json)
         }

@@ -19,19 +19,46 @@ struct ApprovalNews {
         for entry in entries {
             var stopped: [AccountID: UInt64] = try await stoppedApprovals(by: entry)
             if let id = Self.changedDevice(entry), let device = changed[id],
-                let reviewer = device.formerReviewer
+                let reviewer = device.formerReviewer, device.approvalEndedByEntry == entry.index
             {
                 stopped = [device.owner: 1, reviewer: 1]
             }
+            // A confirmation is news only if the opening has paused nothing, or no longer does.
+            let cause: UInt64 = try await continuedPause(by: entry) ?? entry.index.rawValue
             notices += stopped.map { account, count in
                 Notice(
                     kind: .approvalStopped, account: account,
-                    source: "E\(entry.index.rawValue).approvals",
+                    source: "E\(cause).approvals",
                     time: Timestamp(entry.receipt.time), amount: count, entry: entry.index)
             }
             notices += try await megawatts(after: entry)
         }
-        return notices
+        return try await notices + declaredEnergy(in: entries)
+    }
+
+    /// The recall that an entry confirms within its first seven days.
+    private func continuedPause(by entry: TransactionRecord) async throws -> UInt64? {
+        guard entry.body.recall.step == .confirm,
+            let recall = try await client.find(.recall(LogIndex(entry.body.recall.recall))),
+            entry.receipt.time < recall.opened.rawValue + 7 * Timestamp.secondsPerDay
+        else { return nil }
+        return recall.entry.rawValue
+    }
+
+    /// Sources and inboxes have no answer that a person reads, so every way in gets this notice.
+    private func declaredEnergy(in entries: [TransactionRecord]) async throws -> [Notice] {
+        let issues: [(entry: TransactionRecord, issue: ProtoSeriesIssue)] = entries.flatMap {
+            entry in entry.receipt.events.flatMap(\.energyPlaced.issues).map { (entry, $0) }
+        }
+        guard !issues.isEmpty, try await client.requiresApprovals() else { return [] }
+        let pools: [PoolID: V1.Project] = try await client.projects(
+            issues.map { PoolID($1.project) })
+        return issues.filter { pools[PoolID($1.project)]?.grade == .declared }.map { entry, issue in
+            Notice(
+                kind: .issuedAsDeclared, account: AccountID(entry.body.account),
+                source: "E\(entry.index.rawValue).\(issue.project)-\(issue.vintage)",
+                time: Timestamp(entry.receipt.time), amount: issue.length, entry: entry.index)
+        }
     }
 
     private static func changedDevice(_ entry: TransactionRecord) -> DeviceID? {
@@ -47,10 +74,11 @@ struct ApprovalNews {
         var accounts: [AccountID] = []
         for event in entry.receipt.events {
             switch event.event {
-            case .recallChanged(let change) where change.step == .open:
-                let devices: DeviceRanges = .init(kept: entry.body.recall.terms.devices)
+            case .recallChanged(let change) where [.open, .confirm].contains(change.step):
+                let recall: V1.Recall = try await client.get(.recall(LogIndex(change.recall)))
+                let devices: DeviceRanges = .init(kept: recall.devices)
                 accounts += try await client.devices(devices.devices).values.filter {
-                    $0.pausedByRecall == entry.index
+                    $0.pausedByRecall == recall.entry
                 }.compactMap(\.review?.reviewer)
             case .accountStatusChanged(let change) where change.status == .suspended:
                 accounts += try await owners(approvedBy: AccountID(change.account))

@@ -34,6 +34,7 @@ struct Reminders: Chore {
         }
         let local: Set<AccountID> = try await store.accountsInUse()
         notices += try await sales(of: local, at: now)
+        notices += try await registrySteps(of: local, at: now)
         notices += try await votes(of: local, at: now)
         notices += try await approvals(of: local, at: now)
         notices += try await Self.registryDeadlines(of: local, at: now, client)

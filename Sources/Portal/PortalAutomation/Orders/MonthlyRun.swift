@@ -36,7 +36,25 @@ struct MonthlyRun {
     private func computeAmount() async throws -> OrderAmount {
         // After a restore the first plan is lost, and a new one would count later energy.
         if try await context.outbox.isOnLedger(step(0)) { return OrderAmount(0) }
-        return OrderAmount(terms.amount(of: try await trading.lots(for: terms)))
+        return OrderAmount(terms.amount(of: try await available()))
+    }
+
+    /// Leaves a facility's energy to the order that requests its I-RECs, while a MWh can still
+    /// grow.
+    private func available() async throws -> [DRECRange] {
+        let lots: [DRECRange] = try await trading.lots(for: terms, in: order.month)
+        var kept: [DRECRange] = []
+        for case .request(let number, _, _) in try await context.store.orders(of: order.account)
+            .map(\.terms)
+        {
+            let reservation: V1.Reservation = try await client.get(.reservation(LogIndex(number)))
+            let pools: [PoolID: V1.Project] = try await client.projects(reservation.projects)
+            let own: [DRECRange] = lots.filter { pools[$0.series.project]?.facility != nil }
+            kept +=
+                ProtoReservationValue(reservation).isOver(at: trading.now)
+                ? own.wholeMegawattHours : own
+        }
+        return lots.sorted().subtracting(kept.merged)
     }
 
     /// - Returns: a summary of the result.
@@ -51,7 +69,10 @@ struct MonthlyRun {
             do {
                 outcome = try await context.outbox.once(step(number), recovered: amount(of:)) {
                     guard moved < goal else { return OrderAmount(0) }
-                    var rest = if let lots { lots } else { try await trading.lots(for: terms)[...] }
+                    var rest =
+                        if let lots { lots } else {
+                            try await terms.choose(goal - moved, from: available())[...]
+                        }
                     let ranges = Holdings.portion(of: &rest, upTo: goal - moved)
                     lots = rest
                     if !ranges.isEmpty { try await move(ranges, by: signer) }
@@ -66,7 +87,16 @@ struct MonthlyRun {
             guard let count = outcome.result?.kilowattHours, count > 0 else { break }
             moved += count
         }
-        return moved > 0 ? try await summary(moved) : Phrase("There were no certificates.")
+        let result: Phrase =
+            moved > 0 ? try await summary(moved) : Phrase("There were no certificates.")
+        guard case .redeem = terms.destination, !terms.takesAnyYear else { return result }
+        let older: UInt64 = try await client.totals(TotalsQuery(order.account)).vintages.filter {
+            $0.vintage < CivilDay(order.month.start).year
+        }.reduce(0) { $0 + $1[.available] }
+        guard older > 0 else { return result }
+        return Phrase(
+            "{result} ({amount} kWh of earlier years are left for you to redeem)",
+            ["result": result, "amount": older])
     }
 
     private func summary(_ moved: UInt64) async throws -> Phrase {

@@ -41,6 +41,7 @@ extension OrderTerms: Codable {
         var reservation: String?
         var programme: String?
         var issuance: String?
+        var anyYear: String?
     }
 
     package init(from decoder: any Decoder) throws {
@@ -67,10 +68,11 @@ extension OrderTerms: Codable {
         origin.offTaker = stored.madeFor.flatMap(ProtoOffTaker.init(word:))
         origin.kind = stored.madeBy.flatMap(ProtoDeviceKind.init(word:))
         origin.minGrade = stored.minGrade.flatMap(ProtoGrade.init(word:))
-        self = .move(
-            MonthlyOrder(
-                destination, percent: number(stored.share) ?? 100, maximum: number(stored.most),
-                origin: origin))
+        var order: MonthlyOrder = .init(
+            destination, percent: number(stored.share) ?? 100, maximum: number(stored.most),
+            origin: origin)
+        order.takesAnyYear = stored.anyYear == "yes"
+        self = .move(order)
     }
 
     package func encode(to encoder: any Encoder) throws {
@@ -89,6 +91,7 @@ extension OrderTerms: Codable {
             case .transfer(let recipient):
                 stored = Stored(deed: Stored.transfer, to: recipient.text)
             }
+            stored.anyYear = order.takesAnyYear ? "yes" : nil
             stored.share = "\(order.percent)"
             stored.most = order.maximum.map { "\($0)" }
             stored.made = order.origin.country?.description

@@ -128,11 +128,8 @@ final class RunOrders: Routine {
             }
             guard !names.isEmpty else { return nil }
             return Phrase(
-                "{certificates} requested. The command {command} writes the registry’s files.",
-                [
-                    "certificates": PhraseValue.list(names),
-                    "command": PhraseValue.user("drec registry export"),
-                ])
+                "{certificates} requested. The facility’s owner applies at the registry next.",
+                ["certificates": PhraseValue.list(names)])
         }
     }
 }

@@ -49,6 +49,8 @@ extension PortalURL {
     package static let statementSheet: PortalURL = PortalURL(page: "statements/sheet")
     package static let market: PortalURL = PortalURL(page: "market")
     package static let registryCertificates: PortalURL = PortalURL(page: "official")
+    package static let facilities: PortalURL = .init(page: "facilities")
+    package static let registryFiles: Pattern<String> = .init("registry-files") { "\($0)" }
     package static let registry: PortalURL = PortalURL(page: "registry")
     package static let reservations: PortalURL = PortalURL(page: "reservations")
     package static let reservationReview: PortalURL = PortalURL(page: "reservations/review")
@@ -92,6 +94,7 @@ extension PortalURL {
         case .evidence: .papers
         case .request, .message: .sales
         case .claim: .reports
+        case .registry: .registryCertificates
         case .case, .unspecified, .UNRECOGNIZED: .cases
         }
     }
@@ -102,6 +105,7 @@ extension PortalURL {
         case .evidence: .paper(number)
         case .request, .message: .sale(number)
         case .claim: .reports
+        case .registry: .registryCertificates
         case .case, .unspecified, .UNRECOGNIZED: .caseThread(number)
         }
     }

@@ -26,7 +26,7 @@ extension NoticeKind {
                 "The approval of {count} device has paused or ended",
                 plural: "The approvals of {count} devices have paused or ended", count: amount)
         case .megawattApproved: Phrase("{name} has approved over {amount} MW this year", values)
-        default: nil
+        default: registrySteps(amount, name)
         }
     }
 }

@@ -32,6 +32,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     case pageWithdrawn, deviceSuspended, deviceReinstated, recoveryPending, recoveryChanged
     case certificatesRecalled, recallOpened, replacementsOwed, recallAppealed, recallUpheld
     case recallDismissed, certificatesReplaced, approvalStopped, megawattApproved
+    case registryStep, registryReminder, registrarSilent, issuedAsDeclared
 
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
@@ -58,6 +59,11 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             self.pace = pace
             self.path = path
         }
+
+fileprivate static var registryStep: Rule { .init(.trading, [.trading, .attesting], .singleUntilMany, .registryCertificates) }
+fileprivate static var holdings: Rule { .init(.trading, .trading, .summed, .certificates) }
+fileprivate static var standing: Rule { .init(.security, [.trading, .attesting], .summed, .certificates) }
+fileprivate static var applicationAnswer: Rule { .init(.administration, .all, .single, .overview) }
     }
 
     package var rule: Rule {
@@ -83,14 +89,14 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
         case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
             Rule(.security, .trading, .summed, .certificates)
-        case .certificatesDoubted, .certificatesCleared:
-            Rule(.security, [.trading, .attesting], .summed, .certificates)
-        case .certificatesRecalled, .recallUpheld, .recallDismissed, .certificatesReplaced,
+        case .certificatesDoubted, .certificatesCleared: .standing
+case .certificatesRecalled, .recallUpheld, .recallDismissed, .certificatesReplaced,
             .replacementsOwed:
             Rule(.security, [.trading, .attesting], .summed, .recalls)
         case .recallOpened, .recallAppealed: Rule(.security, .admin, .summed, .recalls)
-        case .certificatesReceived, .registryIssued, .registryRefused:
-            Rule(.trading, .trading, .summed, .certificates)
+        case .certificatesReceived, .registryIssued, .registryRefused: .holdings
+case .registryStep, .registryReminder: .registryStep
+case .issuedAsDeclared: Rule(.readings, [.devices, .metering], .summed, .papers)
         case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)
         case .certificatesSold, .unitsReceived: Rule(.trading, .trading, .summed, .market)
         case .orderDone, .orderFailed: Rule(.trading, .trading, .single, .orders)
@@ -110,13 +116,12 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .attestationsWaiting: Rule(.oversight, .attesting, .single, .attestations)
         case .registryRequestsWaiting: Rule(.oversight, .attesting, .single, .registry)
         case .applicationReceived: Rule(.administration, .admin, .summed, .clients)
-        case .applicationAccepted, .applicationDeclined:
-            Rule(.administration, .all, .single, .overview)
-        case .tokenExpiring: Rule(.administration, .admin, .single, .people)
+        case .applicationAccepted, .applicationDeclined: .applicationAnswer
+case .tokenExpiring: Rule(.administration, .admin, .single, .people)
         case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
         case .proposalMade, .votingOpen, .suspendedAlone, .accountPending:
             Rule(.administration, .admin, .summed, .network)
-        case .authorityChangeProposed, .networkStalled, .networkResumed, .megawattApproved:
+        case .authorityChangeProposed, .networkStalled, .networkResumed, .megawattApproved, .registrarSilent:
             Rule(.administration, .admin, .single, .network)
         }
     }

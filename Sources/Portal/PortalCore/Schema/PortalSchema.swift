@@ -87,5 +87,8 @@ package enum PortalSchema {
         migrator.registerMigration("20: restores, papers in files") { db in
             for change in restoreChanges { try db.execute(sql: change) }
         }
+        migrator.registerMigration("21: declared energy of uploads") { db in
+            try db.execute(sql: "ALTER TABLE job ADD COLUMN declared INTEGER NOT NULL DEFAULT 0")
+        }
     }
 }

@@ -46,10 +46,12 @@ package struct Job: Sendable {
         package var stillHeld: Int
         /// Recorded rows that no approval covered.
         package var waiting: Int
+        /// The energy that was issued without an approval.
+        package var declaredWattHours: UInt64
 
         package init(
             recorded: Int = 0, known: Int = 0, refused: Int = 0, held: Int = 0, unattested: Int = 0,
-            stillHeld: Int = 0, waiting: Int = 0
+            stillHeld: Int = 0, waiting: Int = 0, declaredWattHours: UInt64 = 0
         ) {
             self.recorded = recorded
             self.known = known
@@ -58,6 +60,7 @@ package struct Job: Sendable {
             self.unattested = unattested
             self.stillHeld = stillHeld
             self.waiting = waiting
+            self.declaredWattHours = declaredWattHours
         }
     }
 

@@ -64,7 +64,7 @@ private struct JobRecorder {
         recorded.source = job.channel
         let plan = ReadImport.Plan(
             replaces: job.replaces, isQuiet: true, corrects: job.evidence,
-            groupsEvidence: job.choices.groupsEvidence == true)
+            groupsEvidence: job.choices.groupsEvidence == true, waits: job.choices.waits == true)
         let importer = try await ReadImport(signer, recorded: recorded, plan: plan) { [context] in
             context.signer($0).carryPath
         }
@@ -157,6 +157,6 @@ extension Job.Counts {
             held: totals.heldForReview,
             unattested: totals.heldForAttestors + totals.stillUnattested,
             stillHeld: totals.stillHeld.values.reduce(0) { $0 + $1.rows },
-            waiting: totals.waitingForApproval)
+            waiting: totals.waitingForApproval, declaredWattHours: totals.declaredWattHours)
     }
 }

@@ -42,7 +42,7 @@ extension PortalStore {
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
                         \(name), \(try choices.text()), 0, 0, \(size), 0, 0, 0, '', \(now), NULL, 0,
                         \(evidence.map { Int64(bitPattern: $0.rawValue) }), NULL,
-                        \(channel.rawValue), 0, 0, 0, 0)
+                        \(channel.rawValue), 0, 0, 0, 0, 0)
                     """)
             return db.lastInsertedRowID
         }
@@ -93,7 +93,7 @@ extension PortalStore {
                 counts: Job.Counts(
                     recorded: row["recorded"], known: row["known"], refused: row["refused"],
                     held: row["held"], unattested: row["unattested"], stillHeld: row["still_held"],
-                    waiting: row["waiting"]),
+                    waiting: row["waiting"], declaredWattHours: row["declared"]),
                 problem: ImportProblem(stored: row["problem"], reason: row["reason"]),
                 channel: (row["channel"] as Int?).flatMap { ProtoChannel(rawValue: $0) } ?? .csv,
                 made: row.unsigned("made"), replaces: row["replaces"],
@@ -107,7 +107,7 @@ extension PortalStore {
             UPDATE job SET done = \(done), recorded = \(counts.recorded), known = \(counts.known),
                 refused = \(counts.refused), held = \(counts.held),
                 unattested = \(counts.unattested), still_held = \(counts.stillHeld),
-                waiting = \(counts.waiting)
+                waiting = \(counts.waiting), declared = \(counts.declaredWattHours)
             WHERE id = \(id)
             """)
     }
@@ -250,6 +250,7 @@ extension ReadChoices {
         choices.sheet = nil
         choices.languageCode = nil
         choices.servesClients = nil
+        choices.waits = nil
         return choices
     }
 }

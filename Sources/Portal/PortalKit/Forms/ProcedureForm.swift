@@ -3,6 +3,7 @@ package import LedgerSchema
 import Localization
 package import Markup
 package import PortalCore
+package import Wire
 import Workflows
 
 /// The form of a procedure. It shows typed values and problems if it is the one that was sent.
@@ -13,6 +14,8 @@ package struct ProcedureForm {
     /// The fields that the page decides.
     let fixed: [RequestField: String]
     package var defaults: [RequestField: String] = [:]
+    /// Tells apart the forms of one procedure on a page.
+    package var instance: String = ""
 
     package init(
         _ procedure: Procedure, at path: PortalURL, _ state: FormState,
@@ -48,7 +51,7 @@ package struct ProcedureForm {
             value: text(field),
             hint: hint ?? field.texts?.hint.map { HTML($0) } ?? .empty,
             problem: state.problems[field.rawValue], isRequired: isRequired)
-        result.form = procedure.rawValue + "-"
+        result.form = procedure.rawValue + instance + "-"
         return result
     }
 
@@ -58,12 +61,28 @@ package struct ProcedureForm {
 
     package func optional(_ fields: RequestField...) -> HTML { .fields(fields.map { field($0) }) }
 
+    /// The owner's two questions, unless it has answered both. An empty box would read as no.
+    package func declaration(after given: ProtoDeclarationValue) -> HTML {
+        guard [given.ownAttributes, given.notTraded].contains(.unspecified) else { return .empty }
+        let answers: [(String, String)] = [
+            ("", Phrase("Not declared").localized), ("yes", Phrase("Yes").localized),
+            ("no", Phrase("No").localized),
+        ]
+        let fields: [HTML.FormField] = [RequestField.ownAttributes, .notTraded].map {
+            var question: HTML.FormField = field($0)
+            question.control = .choice(answers)
+            return question
+        }
+        return .fields(fields)
+            + .note(tr("These two answers are public, and hold for all of your devices."))
+    }
+
     package func files(_ label: HTML = tr("Attachments"), name: String = "files") -> HTML {
         var field: HTML.FormField = procedure == .publish ? .photos : .papers(name, label)
         if state.hasProblems, name == "files" {
             field.hint = .sentences([field.hint, tr("Choose your files again.")])
         }
-        field.form = procedure.rawValue + "-"
+        field.form = procedure.rawValue + instance + "-"
         field.problem = state.problems[name]
         return .field(field)
     }

@@ -10,6 +10,7 @@ import Wire
 struct FirstSteps {
     let account: FleetAccount
     let hasDevices: Bool
+    var offersFacilities: Bool = false
 
     var card: HTML {
         let invite = tr("<a>Invite your colleagues</a>.", link: .people)
@@ -34,6 +35,10 @@ struct FirstSteps {
                 : tr(
                     "<a>Register your solar devices</a>, one by one or from a table.",
                     link: .devices),
+            offersFacilities
+                ? tr(
+                    "For I-RECs, <a>add their facility</a> before you send papers or readings.",
+                    link: .facilities) : .empty,
             tr(
                 "<a>Upload their readings</a> as your logger or spreadsheet saves them.",
                 link: .readings),
@@ -41,7 +46,7 @@ struct FirstSteps {
                 "Each kWh is issued as a certificate, which you can <a>transfer or redeem</a>.",
                 link: .certificates),
             tr("To sell them, <a>publish a project page</a>.", link: .projects),
-        ]
+        ].filter { !$0.isEmpty }
     }
 
     private var buying: [HTML] {

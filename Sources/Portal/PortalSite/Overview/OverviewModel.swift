@@ -34,6 +34,7 @@ struct OverviewModel: Sendable {
     var network: Network?
     var hasUnprintedSheet = false
     var applications = 0
+    var offersFacilities: Bool = false
     /// Entries that follow from neither the totals nor the uploads.
     var reminders: [Attention] = []
     /// The results of standing orders' latest runs.
@@ -56,6 +57,7 @@ struct OverviewPage: VisitorPage {
 
     func page(_ query: FormValues) async throws -> PortalAnswer {
         var model = try await accounts(query, at: context.clock.now)
+        model.offersFacilities = visitor.networkUsesRegistries
         model.hasUnprintedSheet = visitor.sheet != nil && !visitor.isClient
         if visitor.isReviewer || visitor.isInitiative { model.duties += [.recallsToDecide] }
         if visitor.isAttestor { model.duties += [.verificationsToAttest, .attestationsGiven] }
@@ -86,6 +88,7 @@ struct OverviewPage: VisitorPage {
             let rest: UInt64 = count - min(count, try await business.reservationsOfOpenSales())
             model.account.totals.work[.reservationsToAnswer] = rest > 0 ? rest : nil
         }
+        model.reminders += try await energyReminders(for: model.account)
         let connections: [Connection] =
             visitor.maySeeSources ? try await store.connections(of: visitor.own) : []
         for connection in connections {
@@ -102,6 +105,23 @@ struct OverviewPage: VisitorPage {
         model.news = try await NotificationsPage(visit: visit).news()
         model.activity = try await ActivityModel.recent(visitor, store, client)
         return .page(OverviewView(model: model).page)
+    }
+
+    private func energyReminders(for account: FleetAccount) async throws -> [Attention] {
+        var reminders: [Attention] = []
+        if account.totals.work[.waitingReadings] != nil {
+            reminders += try await client.pausingRecalls(of: account.id).map(Attention.pause)
+        }
+        guard visitor.networkUsesRegistries else { return reminders }
+        var query: MarketQuery = .init()
+        query.sellers = [account.id]
+        query.limit = Int(Int32.max)
+        if account.totals.devices.active > 0,
+            try await pages.node.ledger.search(query).listings.contains(where: \.lacksFacility)
+        {
+            reminders.append(.missingFacility)
+        }
+        return try await reminders + Attention.items(of: business.registrySteps())
     }
 
     func generationFile(_ query: FormValues) async throws -> PortalAnswer {

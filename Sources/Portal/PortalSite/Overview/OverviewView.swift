@@ -75,7 +75,10 @@ struct OverviewView {
         guard totals.vintages.isEmpty, totals.devices.lastReadingDay == nil,
             model.generates || model.activity?.isNewAccount != false
         else { return .empty }
-        return FirstSteps(account: model.account, hasDevices: totals.devices.active > 0).card
+        return FirstSteps(
+            account: model.account, hasDevices: totals.devices.active > 0,
+            offersFacilities: model.offersFacilities
+        ).card
     }
 
     // MARK: Figures

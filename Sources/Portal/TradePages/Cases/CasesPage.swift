@@ -35,6 +35,7 @@ package struct CasesPage: VisitorPage {
             links: PageLinks(.documents(kind), form.values, next: page.next),
             names: AccountNames(accounts.compactMapValues(\.legalName)), visitor: visitor,
             form: form)
+        view.declared = accounts[visitor.account]?.declared ?? .init()
         if kind == .case, handlesReports { view.reports = try await store.reports() }
         if kind == .evidence, visitor.generates, let own = accounts[visitor.account] {
             var candidates: [V1.Account] = [accounts[.initiative]].compactMap(\.self)

@@ -24,6 +24,8 @@ struct CasesView {
 
     private var path: PortalURL { .documents(kind) }
 
+    var declared: ProtoDeclarationValue = .init()
+
     var page: PortalPage {
         let title: Phrase = kind == .case ? Phrase("Cases") : kind.phrase
         let table: HTML = .table(
@@ -106,7 +108,7 @@ struct CasesView {
             send.html(
                 tr("Send the papers"), isPrimary: true, .field(reviewer),
                 send.required(.subject, .devices), "\(slots)", send.files(),
-                send.optional(.ownAttributes, .note)))
+                send.declaration(after: declared), send.optional(.note)))
     }
 }
 

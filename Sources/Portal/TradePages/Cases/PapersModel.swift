@@ -39,7 +39,7 @@ struct PapersModel {
         findings[device.id] != nil || flagged.contains(device.id)
     }
 
-    /// The first day with energy of the shown devices that wait, if the usual first day would leave
+    /// The first day with energy of the devices that wait, if the usual first day would leave
     /// it out. What a paused device has reported is under suspicion, so nothing is proposed for it.
     var proposedFirstDay: Timestamp? {
         guard devices.allSatisfy({ $0.pausedByRecall == nil }), let day = earlyDays.min() else {
@@ -50,7 +50,7 @@ struct PapersModel {
     }
 
     var earlyDays: [Timestamp] {
-        shown.filter { $0.waitingWattHours != nil }.flatMap { device in
+        devices.filter { $0.waitingWattHours != nil }.flatMap { device in
             months[device.id, default: []].compactMap { month -> Timestamp? in
                 guard let index = month.dayWattHours.firstIndex(where: { $0 > 0 }) else {
                     return nil
@@ -93,7 +93,11 @@ struct PapersModel {
 
     mutating func show(page number: Int, _ client: NodeClient) async throws {
         pageNumber = min(max(1, number), pageCount)
-        months = try await client.latestMonths(of: shown.filter { $0.readCount > 0 }.map(\.id))
+        months = try await client.latestMonths(
+            of: Set(
+                (shown.filter { $0.readCount > 0 } + devices.filter { $0.waitingWattHours != nil })
+                    .map(\.id)
+            ).sorted())
     }
 
     private mutating func note(_ finding: HTML, on device: V1.Device) {

@@ -129,7 +129,9 @@ struct PapersView {
                 (tr("Missing"), lacking.joined(by: " ")),
                 (
                     tr("Environmental attributes"),
-                    declarations[first.fields["ownAttributes"]] ?? tr("Not stated")
+                    owner.declared.time > 0
+                        ? HTML(owner.declared.sentences)
+                        : declarations[first.fields["ownAttributes"]] ?? tr("Not declared")
                 ),
             ]))
     }
@@ -137,7 +139,7 @@ struct PapersView {
     private var decision: HTML {
         var approve: ProcedureForm = .init(.approve, at: path, form)
         if !approve.wasSent, let day = model.proposedFirstDay {
-            approve.defaults[.from] = String("\(day)".prefix { $0 != "T" })
+            approve.defaults[.from] = CivilDay(day).text
         }
         let warning: HTML = earlyReadings
         let others: HTML = model.devices.count > 1 ? approve.optional(.declineOthers) : .empty

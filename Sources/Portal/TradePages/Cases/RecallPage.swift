@@ -15,7 +15,6 @@ import Workflows
 /// Handles a recall for its reviewers, its producer, its holders and the initiative.
 struct RecallPage: VisitorPage {
     private static let devicesShown: Int = 10
-    private static let purchasesChecked: Int = 20
 
     let visit: Visit
     let claims: ClaimService
@@ -95,12 +94,12 @@ struct RecallPage: VisitorPage {
         return view
     }
 
-    /// The user's latest purchases that have some of these D-RECs.
+    /// The user's purchases that have some of these D-RECs.
     private func purchases(of named: [DRECRange]) async throws -> [HoldersRecallView.Purchase] {
         guard visitor.roles.contains(.trading) else { return [] }
         let list: ListResource<V1.Sale> = .init(SaleRecord.list, [.saleBuyer: visitor.account])
         var found: [HoldersRecallView.Purchase] = []
-        for sale in try await client.page(list, after: nil, limit: Self.purchasesChecked).items
+        for sale in try await client.all(list)
         where sale.status != .cancelled {
             guard case .openSale(let opening) = try await client.find(.entry(sale.entry))?.action
             else { continue }

@@ -29,8 +29,8 @@ struct RecallsView {
     /// For whoever decides about a producer.
     static func warning(about recalls: [RecallCase]) -> HTML {
         let links: [HTML] = recalls.filter {
-            $0.pending.status == .open || $0.pending.status.isInForce
-        }.prefix(10).map {
+            $0.pending.status.isLive
+        }.map {
             .link(.recall($0.number), "\($0.number.urlText) (\(grouped: $0.kilowattHours) kWh)")
         }
         guard !links.isEmpty else { return .empty }

@@ -31,7 +31,7 @@ struct ThreadView {
     }
 
     private func title(_ document: OpenedDocument) -> HTML {
-        let number: HTML = HTML(user: document.fields["number"] ?? "")
+        let number: HTML = HTML(user: document.sale.number ?? "")
         return switch document.type {
         case .counter: tr("Counter-offer")
         case .declined: tr("Declined")
@@ -67,7 +67,7 @@ struct ThreadView {
             ? Phrase("Not enclosed, or altered.") : document.problem
         // The invoice has a page of its own, which a third party cannot open.
         let hidesFacts: Bool = header.kind.isBusinessRecord && author != nil
-        let dispute: HTML? = fields["case"].flatMap { LogIndex(argument: $0) }.map {
+        let dispute: HTML? = document.sale.dispute.map {
             .paragraph(
                 tr(
                     "The initiative was asked to decide. Administrators can <a>read the case</a>.",

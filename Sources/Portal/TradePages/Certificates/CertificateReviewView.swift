@@ -107,10 +107,9 @@ struct CertificateReviewView {
     }
 
     private var warning: HTML {
-        guard case .redeem(let preview) = model, let warning = preview.scope.warning else {
-            return .empty
-        }
-        return .notice(HTML(warning), .waiting)
+        var warnings: [Phrase?] = [model.certificates.warning]
+        if case .redeem(let preview) = model { warnings.append(preview.scope.warning) }
+        return "\(warnings.compactMap(\.self).map { HTML.notice(HTML($0), .waiting) })"
     }
 }
 

@@ -162,6 +162,14 @@ struct CertificatesView {
                     .registryCertificates.with("due", "\(series)"),
                     tr("Request registry certificates")),
             ]
+        } else if mayTrade, showsRegistries,
+            project?.facility != nil || ![lot.range].wholeMegawattHours.isEmpty,
+            lot.parts.faults.isEmpty
+        {
+            links.append(
+                .link(
+                    .registryCertificates.with("due", "\(series)"),
+                    tr("Request registry certificates")))
         }
         return [
             .origin(of: series, project), "\(grouped: lot.kilowattHours)", links.joined(by: " · "),

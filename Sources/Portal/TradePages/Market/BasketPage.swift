@@ -4,6 +4,7 @@ import Ledger
 import LedgerSchema
 import Localization
 import Markup
+import PortalAutomation
 import PortalCore
 import PortalKit
 import Primitives
@@ -26,11 +27,12 @@ struct BasketPage: VisitorPage {
         try require(.trading)
         let items: [BasketItem] = try await items()
         guard !items.isEmpty else { return .redirect(.market) }
+        let buyer: V1.Account = try await client.get(.account(visitor.account))
         let billing: String = try await business.lastBilling()
         return .page(
             BasketView(items: items).checkout(
                 form, billing: billing,
-                buyerIn: try await client.get(.account(visitor.account)).country))
+                buyerIn: buyer.country, tradeAccount: buyer.declared.tradeAccount))
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
@@ -67,6 +69,7 @@ struct BasketPage: VisitorPage {
             .page: values["add"], .kilowattHours: "\(kilowattHours)",
         ]
         for name in OriginFilter.names { texts[RequestField(originName: name)] = values.list(name) }
+        texts[.irec] = values.filled(BasketView.irecName)
         if values["when"] == "forward" {
             var start: UInt64 = context.clock.seconds + Timestamp.secondsPerDay
             if let page = LogIndex(argument: values["add"]),
@@ -82,6 +85,7 @@ struct BasketPage: VisitorPage {
         let all: [BasketItem] = try await items()
         let same: [BasketItem] = all.filter {
             $0.isFor(purchase.terms.lines[0].page, forward: purchase.period != nil)
+                && $0.purchase.terms.hasIRECs == purchase.terms.hasIRECs
         }
         guard all.count - same.count < SaleTerms.lineLimit else {
             throw ClientFailure.refused(Phrase("The basket is full. Send these requests first."))
@@ -108,27 +112,15 @@ struct BasketPage: VisitorPage {
                 purchases.append(try await business.purchase { texts[$0] })
             }
         }
+        if let code = values.filled("tradeAccount"), !form.hasProblems {
+            form.problems["tradeAccount"] = try await problem {
+                _ = try await business.perform(.declare, { $0 == .tradeAccount ? code : nil })
+            }
+        }
         guard !form.hasProblems else { return try await page(form) }
         var sent: [LogIndex] = []
         form.problems["basket"] = try await problem {
-            var confirmed: [BasketItem] = []
-            let requests: [Purchase] = Self.bySeller(purchases)
-            for purchase in requests {
-                confirmed += try await business.split(purchase).map {
-                    BasketItem(purchase: $0, isConfirmed: true)
-                }
-            }
-            try await replace(open.map(\.id), with: confirmed)
-            let isSplit: Bool = confirmed.count > requests.count
-            guard !isSplit else {
-                throw ClientFailure.refused(
-                    Phrase(
-                        """
-                        This energy is in too many pieces for one sale. Send these smaller \
-                        requests instead.
-                        """
-                    ))
-            }
+            try await confirm(purchases, replacing: open)
             for item in try await items() where item.isConfirmed {
                 sent.append(try await send(item, values))
             }
@@ -143,12 +135,52 @@ struct BasketPage: VisitorPage {
                     count: sent.count)))
     }
 
+    /// - Throws: a refusal that shows the requests first, if a purchase needs several.
+    private func confirm(_ purchases: [Purchase], replacing open: [BasketItem]) async throws {
+        var confirmed: [BasketItem] = []
+        var divided: Purchase?
+        for purchase in Self.bySeller(purchases) {
+            let parts: [Purchase] = try await business.split(purchase)
+            if parts.count > 1 { divided = purchase }
+            confirmed += parts.map { BasketItem(purchase: $0, isConfirmed: true) }
+        }
+        try await replace(open.map(\.id), with: confirmed)
+        guard let divided else { return }
+        guard divided.period == nil else {
+            throw ClientFailure.refused(
+                Phrase("Each facility and year needs a request of its own. Send these instead."))
+        }
+        throw ClientFailure.refused(
+            Phrase(
+                """
+                This energy is in too many pieces for one sale. Send these smaller \
+                requests instead.
+                """))
+    }
+
+    /// Lets the portal request a reservation's I-RECs each month.
+    private func addOrder(for reservation: LogIndex) async throws {
+        guard visitor.mayChangeOrders, let programme = try await client.irecProgramme() else {
+            return
+        }
+        let terms: OrderTerms = .request(
+            reservation: reservation.rawValue, programme: programme.number, .monthly)
+        guard try await !store.orders(of: visitor.account).contains(where: { $0.terms == terms })
+        else { return }
+        do {
+            _ = try await Orders(context).add(terms, for: visitor.account, by: ownSigner)
+        } catch ClientFailure.refused {
+            // The account has no room for another key. The sale's page says how to request by hand.
+        }
+    }
+
     /// Issued energy of one seller in one currency becomes one request.
     private static func bySeller(_ purchases: [Purchase]) -> [Purchase] {
         purchases.reduce(into: []) { all, next in
             let same: Int? = all.firstIndex {
                 $0.seller == next.seller && $0.terms.currency == next.terms.currency
                     && $0.period == nil && next.period == nil
+                    && $0.terms.hasIRECs == next.terms.hasIRECs
             }
             if let same { all[same].terms.lines += next.terms.lines } else { all.append(next) }
         }
@@ -166,6 +198,9 @@ struct BasketPage: VisitorPage {
             try await business.send(
                 purchase, billing: values.exact("billing"), note: values.exact("note"),
                 order: values["orderNumber"])
+        }
+        if purchase.terms.hasIRECs, let entry = purchase.terms.reservation {
+            try await addOrder(for: entry)
         }
         try await replace([item.id])
         return number
@@ -191,6 +226,7 @@ extension BasketItem {
             .kilowattHours: "\(line.kilowattHours)", .currency: currency.code,
         ]
         texts[.page] = line.page?.urlText
+        texts[.irec] = line.hasIRECs ? "yes" : nil
         texts[.price] = line.price.map { LocalNumber.text(decimal: Money($0, currency).decimal) }
         texts[.firstDay] = purchase.period?.start.fieldText
         texts[.lastDay] = purchase.period?.lastDay.start.fieldText

@@ -10,6 +10,9 @@ import Workflows
 
 /// The basket beside the market, the forms that fill it, and its checkout.
 struct BasketView {
+    /// The market's filter has the name `irec`.
+    static let irecName: String = "withIrecs"
+
     let items: [BasketItem]
     /// The search to return to, whose filters also narrow each purchase.
     var query: MarketQuery = MarketQuery()
@@ -78,22 +81,34 @@ struct BasketView {
                 LocalNumber.text($0.terms.kilowattHours, places: 3)
             } ?? ""
         let label: HTML = chosen == nil ? tr("Add to basket") : tr("Update basket")
+        let wantsIRECs: Bool =
+            state.hasProblems
+            ? state.values[Self.irecName] == "yes"
+            : query.hasIRECs || chosen?.terms.hasIRECs == true || listing.hasOnlyIRECs
+        let irecs: HTML =
+            listing.sellsIRECs
+            ? .check(Self.irecName, "yes", listing.irecOption, isOn: wantsIRECs) : .empty
         let focus: HTML = state.hasProblems ? " aria-invalid=\"true\" autofocus" : .empty
         return """
             <form action="\(PortalURL.basket)" method="post">\(kept)\
-            \(HTML.hidden("add", listing.number.urlText))<div>\(options)</div>
+            \(HTML.hidden("add", listing.number.urlText))<div>\(options)\(irecs)</div>
             \(state.alert("amount"))<div class="row"><input name="amount" value="\(amount)" \
             inputmode="decimal" aria-label="\(tr("Quantity, MWh"))" required\(focus)> MWh
             <button class="button">\(label)</button></div></form>
             """
     }
 
-    func checkout(_ state: FormState, billing: String, buyerIn country: CountryCode) -> PortalPage {
+    func checkout(
+        _ state: FormState, billing: String, buyerIn country: CountryCode, tradeAccount: String = ""
+    ) -> PortalPage {
         var form: ProcedureForm = ProcedureForm(.request, at: .basket, state)
         form.defaults[.billing] = billing
+        form.defaults[.tradeAccount] = tradeAccount
         let sections: [HTML] = items.map { item in
             let terms: SaleTerms = item.purchase.terms
-            guard !item.isConfirmed else { return terms.html }
+            guard !item.isConfirmed else {
+                return (item.purchase.period.map { .paragraph($0.html) } ?? .empty) + terms.html
+            }
             let hint: HTML = tr(
                 "In {currency}. You may propose your own price.", ["currency": terms.currency.code])
             let fields: [HTML.FormField] = item.editableFields.map { field in
@@ -110,7 +125,9 @@ struct BasketView {
         }
         let main: HTML = form.html(
             tr("Send the request"), isPrimary: true, "\(sections)", form.required(.billing),
-            form.optional(.orderNumber, .note), promise)
+            items.contains(where: \.purchase.terms.hasIRECs)
+                ? form.optional(.tradeAccount) : .empty, form.optional(.orderNumber, .note), promise
+        )
         let isAbroad: Bool = !ClaimScope.market(of: "\(country)").isSuperset(
             of: items.flatMap(\.purchase.terms.lines).flatMap(\.origin.countries).map(\.description)
         )

@@ -11,6 +11,9 @@ struct OfferModel: Sendable {
     /// The programme's indicative prices.
     let band: Phrase?
     let isOwn: Bool
+    /// The facility's owner, and the name of the reviewer who checked the seller's papers.
+    let owner: V1.Account
+    private(set) var checkedBy: String?
     let hasExpired: Bool
     /// The number of units that the buyer asked about; nil until one is entered.
     let wanted: UInt64?
@@ -27,11 +30,17 @@ struct OfferModel: Sendable {
         guard let offer = try await client.find(.offer(entry)) else { return nil }
         self.offer = offer
         wanted = units
-        seller = try await client.get(.account(offer.seller))
         project = try await client.get(.project(offer.range.series.project))
         band = try await client.priceBand(of: offer)
         isOwn = offer.seller == trading.account
         hasExpired = offer.until < trading.now
+        let accounts: [AccountID: V1.Account] = try await client.accounts([offer.seller, project.owner])
+guard let seller = accounts[offer.seller], let owner = accounts[project.owner] else { return nil }
+self.seller = seller
+self.owner = owner
+        if let reviewer = seller.review?.reviewer {
+            checkedBy = try await client.names(of: [reviewer])[reviewer]
+        }
         guard !isOwn, !hasExpired, !offer.isBlocked else { return }
         let units = min(offer.units, max(offer.least, units ?? offer.units))
         let quote = try await client.get(.quote(offer: entry, units: units))

@@ -55,6 +55,13 @@ struct OfferView {
             (tr("Seller"), .party(model.seller.id, model.seller.legalName)),
             (tr("Facility"), model.project.facility.map { HTML(user: $0) } ?? .empty),
             (tr("Origin"), .origin(of: offer.range.series, model.project)),
+            (
+                tr("Declaration"),
+                .lines([
+                    HTML(model.owner.declared.sentences),
+                    HTML(Phrase.companyCheck(by: model.checkedBy)),
+                ])
+            ),
             (tr("Certificates"), .link("/drecs/\(offer.range)", HTML(offer.name))),
             (
                 tr("Minimum purchase"),

@@ -12,6 +12,7 @@ enum OrderForm {
         .share: "share", .amount: "most", .country: "made", .offTaker: "madeFor",
         .deviceKind: "madeBy", .minGrade: "minGrade",
         .recipient: "to", .beneficiary: "beneficiary", .location: "location", .purpose: "purpose",
+        .anyYear: "anyYear",
     ])
 
     static func order(_ values: FormValues) throws(InvalidRequest) -> MonthlyOrder {
@@ -21,7 +22,11 @@ enum OrderForm {
 
     static func html(_ state: FormState) -> HTML {
         let redeems = CertificateForm(state.values) == .redeem
-        var claim = form(.redeem, state.only(if: redeems), CertificateForm.claimFields(for: nil))
+        let anyYear: HTML.FormField = .init(
+            "anyYear", tr("Also take energy of other years"), .check,
+            hint: tr("Most standards do not count it."), isRequired: false)
+        var claim = form(
+            .redeem, state.only(if: redeems), CertificateForm.claimFields(for: nil) + [anyYear])
         if redeems { claim = state.alert("to") + claim }
         let transfer = form(.transfer, state.only(if: !redeems), [CertificateForm.recipientField])
         return .columns(

@@ -32,6 +32,9 @@ struct OrderReviewView {
                 (tr("Country of consumption"), HTML(value: claim.location.phraseValue)),
                 (tr("Purpose"), HTML(user: claim.purpose)),
             ]
+            if !order.takesAnyYear {
+                remarks.append(tr("It takes only energy of the electricity’s own year."))
+            }
             remarks.append(tr("Everybody can read the beneficiary, the country and the purpose."))
         }
         let fields = ["deed"] + OrderForm.names.all

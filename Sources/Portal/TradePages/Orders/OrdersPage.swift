@@ -24,7 +24,8 @@ struct OrdersPage: VisitorPage {
             try await OrderReviewView(
                 order: order,
                 names: client.names(of: [OrderTerms.move(order)].compactMap(\.recipient)),
-                kilowattHours: order.amount(of: trading.lots(for: order)),
+                kilowattHours: order.amount(
+                    of: trading.lots(for: order, in: CivilMonth(trading.now))),
                 hasOlderOrders: !store.orders(of: visitor.account).isEmpty, values: values
             ).answer
         }

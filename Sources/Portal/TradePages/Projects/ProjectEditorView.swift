@@ -7,6 +7,7 @@ import Markup
 import PortalCore
 import PortalKit
 import Primitives
+import Wire
 import Workflows
 
 /// The form that publishes or changes a project page.
@@ -14,6 +15,8 @@ struct ProjectEditorView {
     let state: FormState
     var published: MarketListing.Page?
     var drafts: [ProjectPresentation] = []
+    var declared: ProtoDeclarationValue = .init()
+    var offersIRECs: Bool = false
     /// The number of devices without a page that the drafts leave out.
     var unsearchedDevices: Int = 0
 
@@ -36,7 +39,9 @@ struct ProjectEditorView {
             .hidden("goals", ""), .goals("goals", chosen: goals), photos, form.files(),
             form.optional(.spot, .forward),
             .field(form.field(.price, hint: tr("Public. Leave it empty for “Price on request”."))),
-            form.required(.currency), form.optional(.minimumOrder), form.required(.consent))
+            offersIRECs ? form.optional(.irecPrice) : .empty, form.required(.currency),
+            form.optional(.minimumOrder), form.declaration(after: declared), form.required(.consent)
+        )
         return PortalPage(
             published == nil ? Phrase("New project page") : Phrase("Project page"),
             menu: .projects,

@@ -37,6 +37,8 @@ struct ProjectsPage: VisitorPage {
     func editor(_ id: String, _ form: FormState) async throws -> PortalAnswer {
         try require(.devices)
         var view: ProjectEditorView = ProjectEditorView(state: form)
+        view.declared = try await client.get(.account(visitor.account)).declared
+        view.offersIRECs = visitor.networkUsesRegistries
         if id == "new" {
             let taken: Set<DeviceID> = Set(try await ownPages().flatMap(\.devices.all.devices))
             let free: DeviceRanges = try await pages.node.ownedDevices(visitor.account)

@@ -34,6 +34,10 @@ struct ProjectsView {
             let actions: HTML =
                 .linkButton(.project(listing.number), tr("Edit"))
                 + (listing.devices.areReviewed ? .empty : review)
+                + (visitor.networkUsesRegistries && !listing.devices.hasFacility
+                    && !listing.devices.hasAttested
+                    ? .linkButton(.facilities.with("page", "\(number)"), tr("Set up I-RECs"))
+                    : .empty)
             return listing.card(listing.terms(.empty) + (mayEdit ? .row(actions) : .empty))
         }
         let help: HTML = .paragraph(

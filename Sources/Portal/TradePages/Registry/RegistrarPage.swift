@@ -1,6 +1,7 @@
 import Client
 import FormData
 import Hummingbird
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -33,8 +34,21 @@ struct RegistrarPage: VisitorPage {
         }
         return .page(
             RegistryDecisionView(
-                range: range, parts: record.parts, isIssued: run.issued != nil, form: form
+                range: range, parts: record.parts, isIssued: run.issued != nil, form: form,
+                attached: try await attached(to: range)
             ).page)
+    }
+
+    /// The document with the registry's answer or statement, if this registrar can read one.
+    private func attached(to range: DRECRange?) async throws -> OpenedDocument? {
+        guard let range,
+            let number = try await client.registryTasks(of: visitor.account).first(where: {
+                $0.range.intersection(range) == range
+            })?.document
+        else { return nil }
+        return try await business.documents.open([client.get(.document(number))]).first {
+            !$0.files.isEmpty
+        }
     }
 
     /// Receives a form with the registry's document.
@@ -42,8 +56,11 @@ struct RegistrarPage: VisitorPage {
         do {
             return try await UploadForm.receive(request, in: context.folder) { values, file in
                 try FormOwner.check(values, visitor, to: .file)
-                let document = try file.flatMap {
+                var document = try file.flatMap {
                     $0.size > 0 ? Digest.sha256(try KeyFile.readFile($0.path)) : nil
+                }
+                if document == nil {
+                    document = try await attached(to: DRECRange(values["which"]))?.files.first?.hash
                 }
                 return try await record(id, values, document)
             }

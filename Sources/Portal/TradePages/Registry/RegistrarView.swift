@@ -6,6 +6,7 @@ import Markup
 import PortalCore
 import PortalKit
 import Primitives
+import Workflows
 
 /// A registrar's open work.
 struct RegistrarView {
@@ -56,7 +57,8 @@ struct RegistrarView {
         return (isRequest ? [run.range] : run.awaitingRetirement).map { range in
             [
                 project?.facility.map { HTML(user: $0) + .small(owner) } ?? owner,
-                HTML(range.shortName) + .faults(isRequest ? run.parts : [])
+                HTML(range.shortName)
+                    + .faults(run.parts.filter { $0.range.intersection(range) != nil })
                     + .small(HTML(user: programme)),
                 "\(decimal: range.count.thousandth)",
                 HTML(run.numbers(of: range)?.serialText ?? "–"),

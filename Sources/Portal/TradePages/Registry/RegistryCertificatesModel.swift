@@ -23,9 +23,9 @@ struct RegistryCertificatesModel {
     let lots: PagedList<V1.Lot>
     let rows: [Row]
     let projects: [PoolID: V1.Project]
-    /// The account's own attested projects.
+    /// The account's own pools.
     let facilities: PagedList<V1.Project>
-    /// Their series with at least 1 MWh that no registry was asked for, latest first.
+    /// Its facilities' series with at least 1 MWh that no registry was asked for, latest first.
     let candidates: [SeriesID]
     /// The series that ``due`` covers. Finding due MWh needs the readings, so a page has only one.
     let dueSeries: SeriesID?
@@ -54,8 +54,8 @@ struct RegistryCertificatesModel {
                 .items
         rows = Self.rows(of: lots.items.flatMap(\.parts), runs)
         facilities = try await location.unsortedPage(
-            of: .projects(owner: account, kind: .attested), client, cursor: "facilitiesAfter")
-        candidates = facilities.items.flatMap(\.series)
+            of: .projects(owner: account), client, cursor: "facilitiesAfter")
+        candidates = facilities.items.filter { $0.programme != nil }.flatMap(\.series)
             .filter { $0.activeKilowattHours >= WattHours.drecsPerEAC }.map(\.id)
             .sorted { ($1.vintage, $0) < ($0.vintage, $1) }
         dueSeries = SeriesID(values["due"]) ?? candidates.first
@@ -64,9 +64,9 @@ struct RegistryCertificatesModel {
             own[$0] == nil
         }
         projects = try await own.merging(client.projects(others)) { first, _ in first }
-        if let dueSeries, let programme = projects[dueSeries.project]?.programme {
+        if let dueSeries, let pool = projects[dueSeries.project] {
             due = try await DueCertificates(
-                of: account, series: dueSeries, programme: programme, at: trading.now, client
+                of: account, series: dueSeries, programme: pool.programme, at: trading.now, client
             ).runs
         }
     }
@@ -76,25 +76,13 @@ struct RegistryCertificatesModel {
         let requested = parts.filter { $0.use == .requested }.map(\.range)
         let facts = faults.map { Standing.Fact.verdict($0.verdict, $0.range) }
         // Certificates move whole, so one frozen D-REC holds back its whole MWh.
-        let blocked = faults.compactMap {
-            DRECRange(series: $0.range.series, eacs: $0.range.touchedEACs)
-        }
-        let borders = blocked.merged + requested.merged + runs.map(\.range)
+        let blocked = faults.map(\.range).touchedMegawattHours
+        let borders = blocked + requested.merged + runs.map(\.range)
         return parts.map(\.range).merged.flatMap { $0.split(atEndsOf: borders) }.map { range in
             Row(
                 range: range, parts: Standing(of: range, facts: facts).parts,
                 isIssued: !requested.contains { $0.intersection(range) != nil },
                 numbers: runs.lazy.compactMap { $0.numbers(of: range) }.first)
-        }
-    }
-}
-
-extension DRECRange {
-    fileprivate func split(atEndsOf others: [DRECRange]) -> [DRECRange] {
-        let parts = others.compactMap(intersection) + [self]
-        let cuts = Set(parts.flatMap { [$0.first.rawValue, $0.last.rawValue + 1] }).sorted()
-        return zip(cuts, cuts.dropFirst()).compactMap {
-            DRECRange(series: series, first: DRECSerial($0), last: DRECSerial($1 - 1))
         }
     }
 }

@@ -1,6 +1,9 @@
+import Client
 import FormData
 import LedgerSchema
+import Localization
 import Markup
+import PortalCore
 import PortalKit
 import Workflows
 
@@ -12,14 +15,37 @@ struct RegistryCertificatesPage: VisitorPage {
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         let model = try await RegistryCertificatesModel(trading, form.values)
-        return .page(RegistryCertificatesView(model: model, mayTrade: isTrader, form: form).page)
+        var view: RegistryCertificatesView = .init(model: model, mayTrade: isTrader, form: form)
+        view.steps = try await RegistryStepsView(business, form).html
+        view.generates = visitor.generates
+        return .page(view.page)
     }
 
-    func request(_ values: FormValues) async throws -> PortalAnswer {
+    func change(_ form: FileForm) async throws -> PortalAnswer {
+        guard form.values.filled("do") != nil else { return try await request(form.values) }
+        return try await perform(form, at: .registryCertificates, again: page)
+    }
+
+    func files(of id: String, _ values: FormValues) async throws -> PortalAnswer {
+        do {
+            return .file(
+                try await business.registryFiles(of: id) { values.filled($0.rawValue) },
+                name: "registry-request.zip")
+        } catch let invalid as InvalidRequest {
+            return try await refused(page(FormState(notice: .notice(HTML(invalid.phrase), .bad))))
+        } catch ClientFailure.refused(let reason) {
+            return try await refused(page(FormState(notice: .notice(HTML(reason.phrase), .bad))))
+        }
+    }
+
+    private func request(_ values: FormValues) async throws -> PortalAnswer {
         let result = try await submit(values) {
             let request = try RegistryRequest(parsing: Self.names.text(in: values))
             try await signed(trading.action(for: request))
-            return tr("Your request is recorded.")
+            let warning: HTML? = try await trading.mixingWarning(about: [request.range]).map {
+                HTML($0)
+            }
+            return .sentences([tr("Your request is recorded."), warning ?? .empty])
         }
         return try await page(result)
     }

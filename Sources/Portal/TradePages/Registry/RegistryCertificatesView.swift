@@ -5,12 +5,16 @@ import Markup
 import PortalCore
 import PortalKit
 import Primitives
+import Wire
+import Workflows
 
 /// An account's registry certificates, with the forms that request, redeem and transfer them.
 struct RegistryCertificatesView {
     let model: RegistryCertificatesModel
     let mayTrade: Bool
     var form = FormState()
+    var steps: HTML = .empty
+    var generates: Bool = false
 
     private let path: PortalURL = .registryCertificates
 
@@ -18,8 +22,9 @@ struct RegistryCertificatesView {
         PortalPage(
             Phrase("Registry certificates"), menu: .certificates,
             subtitle: tr("A registry issues them, 1 MWh each. They can only be transferred whole."),
+            actions: .linkButton(.facilities, generates ? tr("Facilities") : tr("Trade account")),
             hasProblems: form.hasProblems,
-            body: form.notice + deadlines + (mayTrade ? due + held + forms : held))
+            body: form.notice + steps + deadlines + (mayTrade ? due + held + forms : held))
     }
 
     private var deadlines: HTML {
@@ -81,7 +86,7 @@ struct RegistryCertificatesView {
             .text(tr("Registry’s numbers")), .text(tr("Action")),
         ]
         let empty = tr(
-            "None found. Buy them on <a>the market</a>, or request them for attested readings.",
+            "None found. Buy them on <a>the market</a>, or request them for whole MWh.",
             link: .market)
         return .card(
             title, actions: model.lots.filterBar(path, filters),
@@ -100,7 +105,9 @@ struct RegistryCertificatesView {
             row.isIssued
                 ? numbers : .status(tr("Requested, no answer yet"), .waiting, icon: .clock),
             mayTrade && row.isUsable
-                ? .link(.sellOffer(range: name), tr("Sell")) : .empty,
+                ? .link(
+                    model.projects[series.project]?.kind == .attested
+                        ? .sellOffer(range: name) : .projects, tr("Sell")) : .empty,
         ]
     }
 

@@ -1,3 +1,4 @@
+import Client
 import FormData
 import HTTPTypes
 import LedgerSchema
@@ -19,6 +20,7 @@ struct RegistryDecisionView {
     let parts: [Standing.Part]
     let isIssued: Bool
     var form = FormState()
+    var attached: OpenedDocument?
 
     static var notRequested: PortalPage {
         let text = tr(
@@ -32,7 +34,15 @@ struct RegistryDecisionView {
             Phrase(verbatim: range.shortName), menu: .registry,
             actions: .linkButton("/drecs/\(range)", tr("Owner and readings")),
             hasProblems: form.hasProblems,
-            body: form.notice + .warning(parts) + (isIssued ? retirement : answer))
+            body: form.notice + .warning(parts) + attachment + (isIssued ? retirement : answer))
+    }
+
+    private var attachment: HTML {
+        guard let attached else { return .empty }
+        return .card(
+            tr("The registry’s document"),
+            note: tr("Check it against the registry. It is recorded unless you choose another."),
+            ThreadView.files(of: attached) + .prose(attached.fields["note"]))
     }
 
     private var answer: HTML {
@@ -89,7 +99,8 @@ struct RegistryDecisionView {
     private var document: HTML.FormField {
         .init(
             "file", tr("The registry’s document"), .input("file"),
-            hint: tr("Its hash is published, so that the document can be verified later."))
+            hint: tr("Its hash is published, so that the document can be verified later."),
+            isRequired: attached == nil)
     }
 
     private func html(_ kind: RegistryDecision.Kind, _ button: HTML, _ fields: [HTML.FormField])

@@ -20,6 +20,8 @@ struct ClaimReportView {
     var isOutdated: Bool = false
     let inspections: ReportInspections
     let forms: ClaimForms
+    /// As the ledger has them today.
+    var irecs: [IRECNumbers.Run] = []
 
     var page: PortalPage {
         let figures: ClaimFigures = ClaimFigures(report: report)
@@ -175,11 +177,7 @@ struct ClaimReportView {
                         "number": HTML(user: "\($0.block) \($0.number)"),
                     ])
             }
-            + report.retirements.map {
-                tr(
-                    "The registry has retired {run} as {id}.",
-                    ["run": $0.run, "id": HTML(user: $0.id)])
-            }
+            + irecs.map { HTML($0.redemptionSentence) }
         let title: HTML =
             report.contribution > 0
             ? tr("Certificates redeemed, with contributions") : tr("Certificates redeemed")

@@ -55,7 +55,8 @@ struct ClaimsPage: VisitorPage {
             return .page(
                 ClaimReportView(
                     report: report, warnings: warnings, isOutdated: standing.faulty > 0,
-                    inspections: try await ReportInspections(redeemed, client), forms: forms
+                    inspections: try await ReportInspections(redeemed, client), forms: forms,
+                    irecs: try await IRECNumbers(report, redeemed, client).runs
                 ).page)
         }
         return .page(ClaimPlanView(stage: stage, plan: try claim.plan(), forms: forms).page)

@@ -1,6 +1,8 @@
 import Client
 import FormData
 import Ledger
+import LedgerSchema
+import Localization
 import PortalKit
 import Primitives
 import Workflows
@@ -20,6 +22,7 @@ struct ReservationModel: Sendable {
     var deviceNames: [DeviceID: String] = [:]
     /// The forward sale that it belongs to, if the account is a party to that.
     var sale: LogIndex?
+    var waiting: Phrase?
 
     /// Nil if there is no such reservation.
     init?(_ entry: LogIndex, _ trading: Trading, _ values: FormValues) async throws {
@@ -39,6 +42,10 @@ struct ReservationModel: Sendable {
             of: .reservedDevices(of: entry, owner: isBuyer ? nil : account), client)
         names = try await client.names(
             of: [reservation.buyer] + answers.items.map(\.account) + devices.items.map(\.owner))
+        if reservation.givenDevices > 0 {
+            waiting = try await client.get(.waiting(for: entry, of: isBuyer ? nil : account))
+                .explanation
+        }
     }
 }
 

@@ -29,13 +29,14 @@ struct ReservationView {
             .certificates, tr("Redeem or transfer"), isPrimary: true)
         let forms = !mayTrade ? .empty : model.isBuyer ? buyersForms : ownersForms
         let top = forms.isEmpty ? terms + deliveries : .split(terms + deliveries, aside: forms)
+        let waiting: HTML = model.waiting.map { .notice(HTML($0), .waiting) } ?? .empty
         return PortalPage(
             reservation.title, menu: .reservations,
             subtitle: .link("/accounts/\(reservation.buyer)", buyer) + " · "
                 + reservation.period.html,
             actions: model.isBuyer && reservation.completedKilowattHours > 0 ? redeem : .empty,
             hasProblems: form.hasProblems,
-            body: "\(form.notice)\(figures)\(top)\(answers)\(devices)")
+            body: "\(form.notice)\(waiting)\(figures)\(top)\(answers)\(devices)")
     }
 
     private var figures: HTML {

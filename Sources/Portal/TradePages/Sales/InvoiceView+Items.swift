@@ -18,9 +18,14 @@ extension InvoiceView {
     /// More go to the annex, so that the invoice stays on one page.
     private static let rangesInLine: Int = 4
 
+    /// Those in escrow, or those that an invoice of future energy names.
+    private var ranges: [DRECRange] {
+        deal.isForward ? Array(invoice.document.sale.serials.joined()).merged : model.ranges
+    }
+
     private var rows: [Item] {
         let lines: [SaleTerms.Line] = invoice.terms.lines
-        guard !model.ranges.isEmpty, let serials = invoice.serials(in: model.ranges),
+        guard !ranges.isEmpty, let serials = invoice.serials(in: ranges),
             serials.map(\.kilowattHours) == lines.map(\.kilowattHours)
         else { return lines.map { Item(line: $0) } }
         return zip(lines, serials).flatMap { line, ranges in
@@ -34,7 +39,7 @@ extension InvoiceView {
     }
 
     private var hasAnnex: Bool {
-        !model.ranges.isEmpty
+        !ranges.isEmpty
             && rows.contains { $0.ranges.isEmpty || $0.ranges.count > Self.rangesInLine }
     }
 
@@ -83,12 +88,13 @@ extension InvoiceView {
         origin.countries = countries.isEmpty ? item.line.origin.countries : Set(countries)
         let years: [HTML] = item.line.origin.vintages.sorted().map { "\($0)" }
         let facts: [HTML] = [
+            item.line.hasIRECs ? tr("With I-RECs") : .empty,
             item.line.name.isEmpty ? .empty : HTML(user: item.line.name), HTML(origin.summary),
             years.isEmpty ? .empty : tr("Vintage {years}", ["years": HTML.enumeration(years)]),
             grades.isEmpty ? .empty : tr("Grade: {grade}", ["grade": HTML.enumeration(grades)]),
         ]
         var serials: HTML = .empty
-        if let series = invoice.document.fields["series"], !series.isEmpty {
+        if let series = invoice.document.sale.series, !series.isEmpty {
             serials = tr("Serial numbers: {ranges}", ["ranges": HTML(user: series)])
         } else if (1...Self.rangesInLine).contains(item.ranges.count) {
             serials = tr("Serial numbers: {ranges}", ["ranges": Self.list(item.ranges)])
@@ -103,7 +109,7 @@ extension InvoiceView {
         guard hasAnnex else { return .empty }
         return """
             <section class="annex"><h2>\(tr("Annex: serial numbers"))</h2>
-            <p>\(Self.list(model.ranges))</p></section>
+            <p>\(Self.list(ranges))</p></section>
 
             """
     }

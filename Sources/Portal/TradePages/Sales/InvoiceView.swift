@@ -5,6 +5,7 @@ import Markup
 import PortalCore
 import PortalKit
 import Primitives
+import Wire
 import Workflows
 
 /// An invoice, a request for a deposit or a credit note as the seller's document, to print.
@@ -24,19 +25,26 @@ struct InvoiceView {
 
     var page: PortalPage {
         let back: HTML = .linkButton(model.path, tr("Back to the sale"))
-        let number: PhraseValue = .user(shown.fields["number"] ?? "")
+        let number: PhraseValue = .user(shown.sale.number ?? "")
         let title: Phrase =
             credit != nil
             ? Phrase("Credit note {number}", ["number": number])
             : invoice.isDeposit
                 ? Phrase("Deposit request {number}", ["number": number])
-                : Phrase("Invoice {number}", ["number": number])
-        let sheet: [HTML] = [headline, parties, references, items, sums, settlement, delivery]
+                : Phrase("Pro forma invoice {number}", ["number": number])
+        let sheet: [HTML] = [
+            headline, parties, references, items, irecs, sums, settlement, delivery,
+        ]
         return PortalPage(
             title, menu: .sales, subtitle: tr("Sale of energy attribute certificates"),
             actions: "<div class=\"row screen\">\(back)\(HTML.printButton())</div>",
             body: "<div class=\"screen\">\(form.notice)\(model.alerts)</div>"
                 + "<article class=\"card paper\">\(sheet)</article>" + annex + corrections)
+    }
+
+    private var irecs: HTML {
+        guard let numbers = invoice.document.sale.irecs else { return .empty }
+        return .paragraph(tr("I-RECs, by facility: {numbers}", ["numbers": HTML(user: numbers)]))
     }
 
     private var headline: HTML {
@@ -57,10 +65,10 @@ struct InvoiceView {
             let heading: HTML = repeatsName ? .empty : "<b>\(user: name)</b>"
             return "<div><h2>\(role)</h2>\(heading)\(HTML.prose(details))</div>"
         }
-        let fields: [String: String] = invoice.document.fields
+        let stated: SaleDocument = invoice.document.sale
         return .columns(
-            party(tr("Seller"), deal.seller, fields["address"]),
-            party(tr("Buyer"), deal.buyer, fields["billing"]))
+            party(tr("Seller"), deal.seller, stated.address),
+            party(tr("Buyer"), deal.buyer, stated.billing))
     }
 
     private var references: HTML {
@@ -70,7 +78,7 @@ struct InvoiceView {
             credit == nil
                 ? (tr("Payment due"), .day(invoice.due))
                 : (tr("Invoice"), invoice.document.invoiceLink),
-            (tr("Buyer’s order number"), .prose(invoice.document.fields["order"])),
+            (tr("Buyer’s order number"), .prose(invoice.document.sale.order)),
             (
                 tr("Seller’s reference"),
                 tr("Sale {number}", ["number": deal.thread.number.urlText])
@@ -92,6 +100,17 @@ struct InvoiceView {
         return deal.sale?.closed.map { .day(deal.day(at: $0).start) } ?? tr("On payment")
     }
 
+    /// Only the owner of the devices can declare anything about their energy.
+    private var standing: HTML {
+        guard let seller = model.parties[deal.seller] else { return .empty }
+        let isOwn: Bool = model.pools.values.allSatisfy {
+            $0.owner == seller.id && $0.kind != .reservation
+        }
+        return .note(
+            tr("Seller: {check}.", ["check": Phrase.companyCheck(by: model.checkedBy)]),
+            isOwn ? HTML(seller.declared.sentences) : .empty)
+    }
+
     private var sums: HTML {
         let net: Money = credit?.net ?? invoice.net
         let total: Money = credit?.total ?? invoice.total
@@ -104,8 +123,8 @@ struct InvoiceView {
                     1 kWh.
                     """
                 ), tr("This document is not a tax invoice.")),
-            .prose(invoice.document.fields["taxNote"]), .prose(shown.fields["note"]),
-            ThreadView.files(of: shown),
+            .prose(invoice.document.sale.taxNote), .prose(shown.sale.note),
+            ThreadView.files(of: shown), standing,
         ]
         let amounts: HTML = .amounts(
             [
@@ -198,7 +217,7 @@ struct InvoiceView {
 
 extension OpenedDocument {
     var invoiceLink: HTML {
-        .link(InvoiceView.path(header.number), HTML(user: fields["number"] ?? ""))
+        .link(InvoiceView.path(header.number), HTML(user: sale.number ?? ""))
     }
 }
 

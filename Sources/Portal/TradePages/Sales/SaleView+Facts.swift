@@ -55,6 +55,7 @@ extension SaleView {
         var facts: [(HTML, HTML)] = [
             (tr("Serial numbers"), .identifiers(model.ranges.map(\.description))),
             (tr("Off-taker"), .lines(sources)),
+            (tr("Registry’s numbers"), .lines(model.irecs.map { HTML($0.redemptionSentence) })),
         ]
         if let forward = model.forward {
             let period: Period = Period(
@@ -87,11 +88,11 @@ extension SaleView {
             other.review == nil ? .empty : " " + .status(tr("Company papers checked"), .good)
         let facts: [(HTML, HTML)] = [
             model.isSeller
-                ? (tr("Billing details"), .prose(deal.request.fields["billing"]))
-                : (tr("Address"), .prose(deal.invoices.last?.document.fields["address"])),
+                ? (tr("Billing details"), .prose(deal.request.sale.billing))
+                : (tr("Address"), .prose(deal.invoices.last?.document.sale.address)),
             (
                 model.isSeller ? tr("Order number") : tr("Your order number"),
-                .prose(deal.request.fields["order"])
+                .prose(deal.request.sale.order)
             ),
         ]
         return .card(

@@ -59,6 +59,10 @@ extension SaleView {
             return .notice(HTML(obstacle), .waiting)
                 + (isSoldOut ? .empty : counterForm(isMain: true)) + decline
         }
+        if let missing = model.allocation?.missingIRECs {
+            return terms.html + .paragraph(HTML(missing)) + irecRequest + counterForm(isMain: false)
+                + decline
+        }
         let accept: ProcedureForm = prefilled(form(.accept, about: deal.request))
         let main: HTML =
             deal.isForward
@@ -79,7 +83,21 @@ extension SaleView {
                     "The buyer proposes its own price. You ask {price} per MWh for {project}.",
                     ["price": $0.price, "project": HTML(user: $0.project)]), .waiting)
         }
-        return terms.html + "\(prices)" + main + counterForm(isMain: false) + decline
+        let warnings: [HTML] = (model.allocation?.warnings ?? []).map {
+            .notice(HTML($0), .waiting)
+        }
+        return terms.html + "\(prices + warnings)" + main + counterForm(isMain: false) + decline
+    }
+
+    private var irecRequest: HTML {
+        guard !model.unrequested.isEmpty else {
+            return model.hasRegistrySteps
+                ? .empty : .paragraph(tr("The registrar records them next."))
+        }
+        let named: String = model.unrequested.map(\.shortName).joined(separator: ",")
+        return ProcedureForm(
+            .requestCertificates, at: model.path, form, fixed: [.certificates: named]
+        ).html(tr("Request them"), isPrimary: true)
     }
 
     private func counterForm(isMain: Bool) -> HTML {
@@ -114,7 +132,7 @@ extension SaleView {
         form.defaults = [
             .invoiceNumber: last.map { Self.number(after: $0.number) }
                 ?? "\(CivilDay(model.now).year)-001",
-            .address: last?.document.fields["address"] ?? "",
+            .address: last?.document.sale.address ?? "",
             .bank: last?.bank ?? "", .paymentDays: deal.sale == nil ? "30" : "",
             .taxRate: LocalNumber.text(last?.taxRate ?? 0, places: 2),
         ]

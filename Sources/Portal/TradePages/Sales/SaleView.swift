@@ -36,7 +36,7 @@ struct SaleView {
 
     var page: PortalPage {
         let next: Step? = model.isSeller ? sellerStep : buyerStep
-        let main: [HTML] = [next?.html ?? .empty, timeline, invoices, otherActions]
+        let main: [HTML] = [next?.html ?? .empty, registryStep, timeline, invoices, otherActions]
         let outlook: Phrase? = model.isDoubted ? nil : deal.outlook
         let invoice: HTML? = deal.validInvoices.last.map {
             .linkButton(
@@ -46,7 +46,9 @@ struct SaleView {
             deal.title(for: model.account, model.names), menu: .sales,
             subtitle: .sentences([deal.badges(at: model.now), outlook.map { HTML($0) } ?? .empty]),
             actions: invoice ?? .empty,
-            body: form.notice + model.alerts + .split("\(main)", aside: facts))
+            body: form.notice + model.alerts
+                + (model.waiting.map { .notice(HTML($0), .waiting) } ?? .empty)
+                + .split("\(main)", aside: facts))
     }
 
     /// - Parameter document: the terms that the step is about.
@@ -54,6 +56,14 @@ struct SaleView {
         ProcedureForm(
             procedure, at: model.path, form,
             fixed: [.sale: (document?.header.number ?? deal.thread.number).urlText])
+    }
+
+    private var registryStep: HTML {
+        guard model.hasRegistrySteps else { return .empty }
+        return Step(
+            title: tr("A step at the registry awaits you"),
+            body: .row(.linkButton(.registryCertificates, tr("View the steps"), isPrimary: true))
+        ).html
     }
 
     private var buyerStep: Step? {
@@ -93,7 +103,11 @@ struct SaleView {
             return Step(
                 title: tr("Awaiting the next invoice"),
                 body: .paragraph(
-                    tr("Certificates are issued straight to you, and invoiced monthly.")),
+                    tr("Certificates are issued straight to you, and invoiced monthly."),
+                    deal.terms?.hasIRECs == true
+                        ? tr(
+                            "Unless an order does, <a>request each MWh</a> after its month.",
+                            link: .registryCertificates) : .empty),
                 isOwn: false)
         case .declined, .withdrawn, .expired, .cancelled:
             guard deal.account.surplus.minor == 0 else {

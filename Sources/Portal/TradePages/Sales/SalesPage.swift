@@ -23,9 +23,17 @@ struct SaleModel: Sendable {
     var deliveries: [V1.Delivery] = []
     /// For a seller who has yet to answer.
     var allocation: Allocation?
+    /// Its MWh whose I-RECs are not even requested.
+    var unrequested: [DRECRange] = []
     /// The asking prices that a request does not meet, in their currency or at all.
     var unmetPrices: [(project: String, price: Money)] = []
     var draft: SaleTerms?
+    /// Why future energy is not delivered yet.
+    var waiting: Phrase?
+    var irecs: [IRECNumbers.Run] = []
+    var hasRegistrySteps: Bool = false
+    /// The name of the reviewer who checked the seller's papers.
+    var checkedBy: String?
     var lastInvoice: Invoice?
     /// The delivered D-RECs, while the buyer has yet to redeem them.
     var redeemable: [DRECRange] = []
@@ -74,8 +82,22 @@ struct SalesPage: VisitorPage {
         return .page(
             SalesView(
                 deals: deals, counted: counted, links: links, account: visitor.account,
-                names: names, form: form, now: context.clock.now
+                names: names, form: form, now: context.clock.now,
+                recalled: try await recalled(among: deals)
             ).page)
+    }
+
+    private func recalled(among deals: [Deal]) async throws -> Set<LogIndex> {
+        let sold: [Deal] = deals.filter { $0.sale != nil && $0.stage != .cancelled }
+        guard !sold.isEmpty else { return [] }
+        let named: [DRECRange] = try await client.all(.recalls()).filter(\.status.isInForce)
+            .flatMap(\.ranges).merged
+        guard !named.isEmpty else { return [] }
+        var found: Set<LogIndex> = []
+        for deal in sold where try await !business.ranges(of: deal).intersecting(named).isEmpty {
+            found.insert(deal.thread.number)
+        }
+        return found
     }
 
     func request(_ form: FileForm) async throws -> PortalAnswer {
@@ -87,9 +109,24 @@ struct SalesPage: VisitorPage {
     func page(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
         var model: SaleModel = try await model(number)
         model.offTakers = try await business.offTakers(in: model.deal)
+        model.waiting = try await business.waiting(in: model.deal)
+        let hasIRECs: Bool = model.deal.terms?.hasIRECs == true
+        if hasIRECs {
+            let sold: [DRECRange] =
+                (model.ranges
+                + model.deal.validInvoices.flatMap { $0.document.sale.serials.joined() }).merged
+            model.irecs = try await IRECNumbers(of: sold, client).runs
+            let open: [DRECRange] = try await business.registrySteps().filter {
+                $0.unpaidSale == nil
+            }.map(\.task.range).merged
+            model.hasRegistrySteps = !open.intersecting(
+                (sold + (model.allocation?.ranges ?? [])).merged
+            ).isEmpty
+        }
         if !model.isSeller, model.deal.stage == .delivered {
-            let held: V1.Supply = try await client.get(
-                .supply(SupplyQuery(of: model.deal.buyer, page: nil, OriginFilter())))
+            var query: SupplyQuery = .init(of: model.deal.buyer, page: nil, OriginFilter())
+            query.irecs = hasIRECs ? .issued : nil
+            let held: V1.Supply = try await client.get(.supply(query))
             model.redeemable = model.ranges.intersecting(held.ranges.sorted())
         }
         return .page(
@@ -106,6 +143,9 @@ struct SalesPage: VisitorPage {
     func invoice(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
         var model: SaleModel = try await model(number)
         model.pools = try await client.projects(model.ranges.map(\.series.project))
+        if let reviewer = model.parties[model.deal.seller]?.review?.reviewer {
+            model.checkedBy = try await client.names(of: [reviewer])[reviewer]
+        }
         for invoice in model.deal.invoices + model.deal.account.deposits {
             let credit: Invoice.CreditNote? = invoice.creditNotes.first {
                 $0.document.header.number == number
@@ -155,14 +195,19 @@ struct SalesPage: VisitorPage {
         var model: SaleModel = common
         let business: Business = business
         let deal: Deal = model.deal
-        if !model.isDoubted { model.draft = business.draft(for: deal, model.deliveries) }
+        if !model.isDoubted {
+            model.draft = try await business.draft(for: deal, model.deliveries)?.terms
+        }
         if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
             model.allocation = try await business.allocate(terms, of: deal.seller)
+            model.unrequested = try await client.standing(of: model.allocation?.uncertified ?? [])
+                .filter { $0.use != .requested }.map(\.range).merged
         }
         if deal.stage == .requested, !deal.hasSellersTerms, let terms = deal.terms {
             for line in terms.lines {
                 guard let page = line.page, let offered = line.price,
-                    let asked = try await pages.node.ledger.page(page)?.price,
+                    let listing = try await pages.node.ledger.page(page),
+                    let asked = line.hasIRECs ? listing.irecPrice : listing.price,
                     asked.currency != terms.currency || asked.minor > offered
                 else { continue }
                 model.unmetPrices.append((line.name, asked))

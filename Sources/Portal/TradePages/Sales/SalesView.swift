@@ -18,6 +18,8 @@ struct SalesView {
     let names: AccountNames
     let form: FormState
     let now: Timestamp
+    /// The sales with recalled D-RECs.
+    var recalled: Set<LogIndex> = []
 
     var page: PortalPage {
         let stages: [(String, String)] =
@@ -66,7 +68,9 @@ struct SalesView {
             .date(deal.thread.first.header.time),
             (deal.sale?.kilowattHours ?? terms?.kilowattHours).map { "\(grouped: $0)" } ?? .empty,
             terms.map { .money($0.total) } ?? tr("Unavailable"),
-            deal.badges(at: now),
+            deal.badges(at: now)
+                + (recalled.contains(deal.thread.number)
+                    ? " " + .status(tr("Recalled"), .bad) : .empty),
         ]
     }
 
@@ -77,7 +81,7 @@ struct SalesView {
             request.folded(
                 tr("New request"), tr("Send the request"),
                 request.required(.seller, .kilowattHours, .currency),
-                request.optional(.price, .vintage), request.required(.billing),
+                request.optional(.price, .vintage, .irec), request.required(.billing),
                 request.optional(.orderNumber, .note)))
     }
 }
@@ -125,7 +129,8 @@ extension HTML {
 extension SaleTerms {
     func title(of line: Line) -> HTML {
         let name: HTML = line.name.isEmpty ? tr("Certificates") : HTML(user: line.name)
-        return line.page.map { .link("/pages/\($0.rawValue)", name) } ?? name
+        let title: HTML = line.page.map { .link("/pages/\($0.rawValue)", name) } ?? name
+        return line.hasIRECs ? "\(title) · \(tr("With I-RECs"))" : title
     }
 
     /// `5,000 kWh × EUR 24.50/MWh`
@@ -136,8 +141,14 @@ extension SaleTerms {
 
     /// The lines and their total.
     var html: HTML {
-        .amounts(
+        let table: HTML = .amounts(
             lines.map { (.cell(title(of: $0), detail: HTML($0.origin.summary)), amount(of: $0)) },
             total: (tr("Total before tax"), .money(total)))
+        guard reservation != nil, hasIRECs, let price = lines[0].plain.price else { return table }
+        return table
+            + .note(
+                tr(
+                    "Energy that does not become an I-REC costs {price} per MWh.",
+                    ["price": Money(price, currency)]))
     }
 }

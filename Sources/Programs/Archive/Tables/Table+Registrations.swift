@@ -126,7 +126,8 @@ extension Table {
         entry.events.compactMap { event -> Project? in
             guard case .projectCreated(let project) = event else { return nil }
             return switch entry.body.action {
-            case .openProject(let action): (project, .attested, action)
+            case .openProject(let action):
+                (project, project.grade == .unspecified ? .attested : .default, action)
             case .registerDevices: (project, .default, nil)
             case .submitReads, .mint: (project, kind(ofGraded: project, entry), nil)
             default: (project, .reservation, nil)

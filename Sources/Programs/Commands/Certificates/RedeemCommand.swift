@@ -41,6 +41,7 @@ struct RedeemCommand: AsyncParsableCommand {
         let countries = preview.certificates.countries.map {
             Country.named("\($0)")?.name ?? "\($0)"
         }
+        if let warning = preview.certificates.warning { Output.note("\(warning)") }
         try question.ask(
             "\(count) kWh generated in \(countries.commaSeparated) in "
                 + "\(preview.scope.years.commaSeparated) will be redeemed for \(beneficiary) in "

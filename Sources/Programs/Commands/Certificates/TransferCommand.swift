@@ -25,6 +25,7 @@ struct TransferCommand: AsyncParsableCommand {
         // The name reveals a mistyped number.
         let receiver = "\(to)" + (preview.recipient.legalName.map { ", \($0)" } ?? "")
         let owner = try signing.account()
+        if let warning = preview.certificates.warning { Output.note("\(warning)") }
         try question.ask(
             """
             \(count) kWh will be transferred from \(owner) to \(receiver). This cannot be undone.

@@ -26,6 +26,7 @@ struct WriteOffCommand: AsyncParsableCommand {
         let preview = try await signing.trading().preview(request)
         let ranges = preview.certificates.ranges
         let named = ranges.prefix(3).commaSeparated
+        if let warning = preview.certificates.warning { Output.note("\(warning)") }
         try question.ask(
             "\(ranges.kilowattHours) kWh will be written off, so that nobody can ever count them. "
                 + "To use them for a beneficiary, run drec redeem instead. They are "

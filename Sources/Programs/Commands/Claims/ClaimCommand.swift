@@ -96,14 +96,19 @@ struct ClaimCommand: ParsableCommand {
             if report.eligible + report.leftOut < plan.forecast.eligible {
                 Output.note("warning: the plan is not fully redeemed")
             }
-            let inspected: String = try await ReportInspections(
-                report, of: plan.account, node.client
-            ).paragraphs.map { "Note: \($0.text)" }.joined(separator: "\n")
+            let redeemed: [V1.Redemption] = try await report.redemptions(
+                of: plan.account, node.client)
+            var notes: [String] = try await ReportInspections(redeemed, node.client).paragraphs.map
+            { "Note: \($0.text)" }
+            notes += try await IRECNumbers(report, redeemed, node.client).runs.map {
+                "\($0.redemptionSentence)"
+            }
+            let remarks: String = notes.joined(separator: "\n")
             node.answer(
                 ["file": .string(path), "report": try report.canonicalJSON()],
                 or:
                     """
-                    \(report.text)\n\(inspected)\n\nOpen \(folder.prefix)report.html, and give \
+                    \(report.text)\n\(remarks)\n\nOpen \(folder.prefix)report.html, and give \
                     your auditor \(path)
                     """
             )

@@ -2,9 +2,11 @@ import ArgumentParser
 import Client
 import Ledger
 import LedgerSchema
+import Localization
 import Markup
 import Primitives
 import Wire
+import Workflows
 
 extension PoolCommand {
     struct Open: ActionCommand {
@@ -12,13 +14,50 @@ extension PoolCommand {
         static let subject: Int? = nil
         static let configuration = CommandConfiguration(
             commandName: "open",
-            abstract: "Open a pool whose readings need attestation.",
+            abstract: "Open the pool of a facility that a registry knows.",
             discussion: """
+                Its certificates have only the energy of its devices. Repeat it to add devices.
+
+                Example: drec pool open --programme 1 --country KEN --facility HOMES \
+                --trade-account T-77 --devices D3..502 --own-attributes yes --not-traded yes
                 Example: drec pool open --programme 3 --region US-NJ --facility NJ-4711 \
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
+
+        @Option(help: "The facility's country, if the programme has none.") var country: String?
+        @Flag(help: "Let attestors check each reading, though the programme does not ask it.")
+        var attested: Bool = false
+        @Option(help: "The devices that feed it, such as D5..9,D12.") var devices: String?
+        @Option(help: ArgumentHelp(Procedure.openFacility.help(for: .from))) var from: String?
+        @Option(help: ArgumentHelp(RequestField.tradeAccount.help)) var tradeAccount: String?
+        @Option(help: ArgumentHelp(RequestField.ownAttributes.help)) var ownAttributes: String?
+        @Option(help: ArgumentHelp(RequestField.notTraded.help)) var notTraded: String?
+
+        func run() async throws {
+            let action: ProtoOpenProject = try filledAction()
+            let options: [RequestField: String?] = [
+                .country: country, .attested: attested ? "yes" : nil, .devices: devices,
+                .from: from, .tradeAccount: tradeAccount, .ownAttributes: ownAttributes,
+                .notTraded: notTraded,
+            ]
+            var texts: [RequestField: String] = options.compactMapValues(\.self)
+            // Scripts rely on the refusal of a facility that is open already.
+            guard !texts.isEmpty else { return try await submit(action) }
+            texts[.programme] = "\(action.programme)"
+            texts[.facility] = action.facility
+            do {
+                let opened: (pool: V1.Project, message: Phrase) = try await signing.withBusiness {
+                    [texts] in try await $0.openFacility(action) { texts[$0] }
+                }
+                signing.node.answer(
+                    try await signing.client.getWithJSON(.entry(opened.pool.entry)).json,
+                    or: "\(opened.pool.id)  \(opened.message)")
+            } catch let invalid as InvalidRequest {
+                throw invalid.refusal(of: .openFacility)
+            }
+        }
 
         func sentence(_ action: ProtoOpenProject, _ receipt: FinalReceipt) -> String {
             receipt.sentence { (event: V1.ProjectCreated) in "\(event.project)  \(action.facility)"
@@ -29,7 +68,7 @@ extension PoolCommand {
     struct Assign: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "assign",
-            abstract: "Let devices feed an attested pool from a given day.",
+            abstract: "Let devices feed a facility's pool from a given day.",
             discussion: """
                 A device outside the pool's region needs --yes. Up to 1000 devices are \
                 assigned together or not at all; of more, a refused one does not stop the others.
@@ -44,14 +83,15 @@ extension PoolCommand {
         @OptionGroup var zone: TimeZoneOption
         @OptionGroup var question: Question
 
-        /// Keeps a mistyped range from filling the memory.
-        private static let deviceLimit: UInt64 = 5_000_000
-
         func run() async throws {
             let from = try zone.timestamp(from, "--from")
-            let devices = try listedDevices()
-            if let id, try await signing.client.get(.project(id)).kind != .attested {
-                throw ClientFailure.refused("\(id) is not an attested pool: see drec pool open")
+            guard let listed = DeviceRanges(fleet: devices) else {
+                throw ValidationError(
+                    "--devices: \(devices) is not like D5..9,D12, with at most 5000000")
+            }
+            let devices: [DeviceID] = Array(listed.devices)
+            if let id, try await signing.client.get(.project(id)).facility == nil {
+                throw ClientFailure.refused("\(id) has no facility: see drec pool open")
             }
             guard devices.count <= LedgerLimits.devicesPerTransaction else {
                 return try await assign(many: devices, from: from)
@@ -62,25 +102,7 @@ extension PoolCommand {
             signing.report(
                 receipt,
                 Digits.count(count, "device feeds", "devices feed")
-                    + " \(id?.description ?? "no attested pool") from \(from)")
-        }
-
-        /// Ascending. These ranges may be far longer than those of a reservation.
-        private func listedDevices() throws -> [DeviceID] {
-            var numbers: Set<UInt64> = []
-            for part in devices.split(separator: ",") {
-                let ends = part.split(separator: "..", omittingEmptySubsequences: false)
-                    .map { DeviceRanges(String($0))?.runs.first?.lowerBound }
-                guard let first = ends.first ?? nil, let last = ends.last ?? nil, ends.count <= 2,
-                    first <= last
-                else { throw ValidationError("--devices: \(devices) is not like D5..9,D12") }
-                guard last - first < Assign.deviceLimit - UInt64(numbers.count) else {
-                    throw ValidationError("--devices: at most \(Assign.deviceLimit) at a time")
-                }
-                numbers.formUnion(first...last)
-            }
-            guard !numbers.isEmpty else { throw ValidationError("--devices: name a device") }
-            return numbers.sorted().map { DeviceID($0) }
+                    + " \(id?.description ?? "no facility") from \(from)")
         }
 
         private func assign(many devices: [DeviceID], from: Timestamp) async throws {

@@ -22,14 +22,20 @@ extension PoolCommand {
         @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64
         @Option(help: "ISO 3166-2, such as US-NJ, for rows that name none.") var region = ""
         @Option(help: "Start date, YYYY-MM-DD.") var from: LocalMoment
+        @Option(help: "The facilities' country, if the programme has none.") var country:
+            CountryCode?
+        @Flag(help: "Let attestors check each reading, though the programme does not ask it.")
+        var attested: Bool = false
         @OptionGroup var zone: TimeZoneOption
         @OptionGroup var question: Question
 
         func run() async throws {
             let start = try zone.timestamp(from, "--from")
-            let enrolment = try TableFile.reading(file) {
+            var enrolment = try TableFile.reading(file) {
                 try Enrolment($0, programme: programme, region: region, from: start)
             }
+            enrolment.country = country
+            enrolment.isAttested = attested
             var printer = BulkPrinter(
                 "enrolled", by: "line", of: enrolment.rows.count, isJSON: signing.node.json)
             try await signing.withSigner(confirmed: question.yes) { signer in

@@ -2,10 +2,11 @@ import ArgumentParser
 import Client
 import LedgerSchema
 import Primitives
+import Wire
 
 struct PoolCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "pool", abstract: "Show pools, and open and fill attested ones.",
+        commandName: "pool", abstract: "Show pools, and open and fill those of facilities.",
         subcommands: [Show.self, List.self, Open.self, Assign.self, Enrol.self])
 
     struct Show: AsyncParsableCommand {
@@ -42,6 +43,7 @@ struct PoolCommand: AsyncParsableCommand {
             }
             return "\(item.id)  \(item.owner)  \(item.country)  "
                 + series.joined(separator: "; ") + (item.grade.map { "  \($0)" } ?? "")
+                + (item.kind == .attested ? "" : item.facility.map { "  \($0)" } ?? "")
         }
     }
 }

@@ -113,6 +113,8 @@ struct ReadPrinter: RowPrinter {
                 "held": held > 0 ? .integer(Int64(held)) : .none,
                 "waitingWattHours": totals.waitingWattHours > 0
                     ? .unsigned(totals.waitingWattHours) : .none,
+                "declaredWattHours": totals.declaredWattHours > 0
+                    ? .unsigned(totals.declaredWattHours) : .none,
                 "pausedByRecalls": recalls.isEmpty ? .none : .array(recalls),
                 "knownHeld": waiting > 0 ? .integer(Int64(waiting)) : .none,
             ])
@@ -142,7 +144,15 @@ struct ReadPrinter: RowPrinter {
         if totals.issuedAfterWaiting > 0 {
             text += "\n\(totals.issuedAfterWaiting) Wh that waited are issued too."
         }
-        if totals.waitingForApproval > 0 {
+        if totals.declaredWattHours > 0 {
+            text +=
+                """
+                \n\(totals.declaredWattHours) Wh have no approval, and get the lowest grade for \
+                good:
+                """
+                + "declared. With --wait, such energy waits instead."
+        }
+        if totals.waitingWattHours > 0 {
             text +=
                 "\n\(totals.waitingWattHours) Wh are issued once a reviewer approves the devices. "
                 + "Send their papers with: drec document send"

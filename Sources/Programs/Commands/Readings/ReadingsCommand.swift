@@ -47,6 +47,9 @@ struct ReadingsCommand: AsyncParsableCommand {
         var isDeferred = false
         @Flag(help: "Check each row with the node, and record nothing.")
         var dryRun = false
+
+        @Flag(help: "From now on let unapproved energy wait, so that none becomes declared.")
+        var wait: Bool = false
         @Flag(
             help: """
                 Withdraw other readings of the same time, unless any of their D-RECs was \
@@ -83,7 +86,7 @@ struct ReadingsCommand: AsyncParsableCommand {
                 signer, recorded: recorded,
                 plan: ReadImport.Plan(
                     isDeferred: isDeferred, isDryRun: dryRun, replaces: replace,
-                    isQuiet: quiet, corrects: corrects, groupsEvidence: groupEvidence),
+                    isQuiet: quiet, corrects: corrects, groupsEvidence: groupEvidence, waits: wait),
                 carries: { _ in carryPath })
             importer.confirm = { [yes = question.yes] sentence in
                 do { try Question.show(sentence, isAnswered: yes) } catch {
@@ -93,7 +96,7 @@ struct ReadingsCommand: AsyncParsableCommand {
             }
             var bar = ProgressBar("readings", isShown: !signing.node.json)
             var batches = FileImport(reads, importer)
-            let totals = try await batches.run { step in
+            var totals = try await batches.run { step in
                 Output.buffered { step.events.forEach(printer.show) }
                 if refused != nil {
                     for case .refused(let row, _) in step.events {
@@ -103,6 +106,9 @@ struct ReadingsCommand: AsyncParsableCommand {
                 bar.show(UInt64(step.rows), of: UInt64(reads.rowCount))
             }
             bar.finish()
+            if dryRun, try await signer.client.requiresApprovals() {
+                try await addForecast(of: reads, recorded, carryPath, to: &totals)
+            }
             if let refused, !reasons.isEmpty {
                 try Data(reads.text(of: reasons, for: .plain).utf8).write(
                     to: URL(fileURLWithPath: refused), options: .atomic)
@@ -112,6 +118,22 @@ struct ReadingsCommand: AsyncParsableCommand {
             guard totals.refused == 0 else {
                 await noteMissingHistory(of: signer.client)
                 throw ExitCode(1)
+            }
+        }
+
+        private func addForecast(
+            of reads: ReadFile, _ recorded: RecordedReads, _ carryPath: String,
+            to totals: inout ReadTotals
+        ) async throws {
+            guard totals.accepted > 0, !isDeferred
+            else { return }
+            let forecast: ReadForecast = try await .init(
+                reads, recorded, replaces: replace, carries: { _ in carryPath }, refuse: { _ in })
+            for issuance in try await forecast.issuance(waits: wait).values {
+                totals.expect(issuance)
+            }
+            if let rest = forecast.counts[.unchecked] {
+                Output.note("the waiting and declared energy leave out \(rest.counted("row"))")
             }
         }
 

@@ -1,14 +1,17 @@
 import ArgumentParser
 import Client
 import Primitives
+import Wire
+import Workflows
 
 extension RegistryCommand {
     struct Due: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "due",
-            abstract: "List whole MWh that can be requested: their month or quarter is over.",
+            abstract: "List whole MWh that can be requested, and the open steps at the registry.",
             discussion: """
-                They are active, belong to one account, and none of their energy lacks \
+                A MWh is due once its month or quarter is over. Due ones are active, \
+                belong to one account, and none of their energy lacks \
                 evidence. Energy counts for the month in which its reading begins. For Evident's \
                 programmes it shows the last day for a request.
 
@@ -25,8 +28,15 @@ extension RegistryCommand {
             let now: Timestamp = on?.timestamp ?? WallClock.command.now
             let due = try await DueCertificates(
                 of: owner, programme: programme, at: now, node.client)
+            let tasks: [V1.RegistryTask] = try await node.client.registryTasks(of: owner).filter {
+                programme == nil || $0.programme == programme
+            }
             if node.json {
-                return Output.json(["items": .array(due.runs.map { $0.json(at: now) })])
+                var members: [String: CanonicalJSON] = [
+                    "items": .array(due.runs.map { $0.json(at: now) })
+                ]
+                if !tasks.isEmpty { members["tasks"] = .array(tasks.map { RegistryStep($0).json }) }
+                return Output.json(.object(members))
             }
             for run in due.runs {
                 Output.line(
@@ -35,7 +45,29 @@ extension RegistryCommand {
                         + "\(run.programme.number), \(run.programme.code)"
                         + run.deadlineText(at: now))
             }
-            if due.runs.isEmpty { Output.note("none") }
+            for task in tasks {
+                Output.line("\(task.range.shortName)  \(task.account)  \(task.instruction)")
+            }
+            if due.runs.isEmpty, tasks.isEmpty { Output.note("none") }
+        }
+    }
+}
+
+extension V1.RegistryTask {
+    fileprivate var instruction: String {
+        let condition: String = needsPayment ? "once they are paid, " : ""
+        let file: String = "document \(document?.rawValue ?? 0)"
+        let code: String = tradeAccount ?? "your trade account"
+        return switch step {
+        case .apply: "apply with drec registry export, then: drec registry done --file ANSWER"
+        case .record: "the answer is in \(file): drec registry record, or refuse"
+        case .transfer: "\(condition)transfer them to \(code), then: drec registry done"
+        case .confirm: "check that they are in \(code), then: drec registry done"
+        case .redeem:
+            "\(condition)redeem them as in redemption \(redemption?.rawValue ?? 0), "
+                + "then: drec registry done --file STATEMENT"
+        case .retire: "the statement is in \(file): drec registry retired"
+        default: "tell the registry that they are recalled, then: drec registry done"
         }
     }
 }

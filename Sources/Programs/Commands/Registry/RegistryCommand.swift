@@ -17,7 +17,7 @@ struct RegistryCommand: AsyncParsableCommand {
         subcommands: [
             List.self, Show.self, Due.self, Request.self, Export.self, Anchor.self, AnchorAll.self,
             Refuse.self,
-            Cancel.self, Retired.self,
+            Cancel.self, Retired.self, ProcedureCommand<Procedures.Done>.self,
         ])
 
     struct List: ListCommand {
@@ -99,14 +99,22 @@ struct RegistryCommand: AsyncParsableCommand {
             guard let eacs else { return try await requestAll() }
             let action = try await signing.trading().action(
                 for: RegistryRequest(eacs.range, programme: programme))
+            try await warnOfMixing([eacs.range])
             try question.show("\(eacs.amount) will be locked until the registry answers.")
             try await signing.submit(action, saying: "\(eacs.text) requested")
+        }
+
+        private func warnOfMixing(_ ranges: [DRECRange]) async throws {
+            if let warning = try await signing.trading().mixingWarning(about: ranges) {
+                Output.note("\(warning)")
+            }
         }
 
         private func requestAll() async throws {
             let signer = try await signing.signer().forManyTransactions()
             let due = try await signing.trading().dueRequests(programme: programme)
             if !due.isEmpty {
+                try await warnOfMixing(due.map(\.range))
                 let amount = due.reduce(0) { $0 + $1.range.count } / WattHours.drecsPerEAC
                 try question.show("\(amount) MWh will be locked until the registry answers.")
             }

@@ -161,13 +161,20 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
                 try ask(effects)
                 return try await perform(texts.merging([confirmed: "yes"]) { $1 }, files)
             }
-            let lines: [String] = RequestField.allCases.compactMap { field in
-                let option: String = "--\(DescribedOption.word(for: field.rawValue)): "
-                let isOption: Bool = field == .files || Self.procedure.fields.contains(field)
-                return invalid.problems[field].map { "\(isOption ? option : "")\($0)" }
-            }
-            throw ClientFailure.refused(lines.joined(separator: " "))
+            throw invalid.refusal(of: Self.procedure)
         }
+    }
+}
+
+extension InvalidRequest {
+    /// The problems with the names of their options.
+    func refusal(of procedure: Procedure) -> ClientFailure {
+        let lines: [String] = RequestField.allCases.compactMap { field in
+            let option: String = "--\(DescribedOption.word(for: field.rawValue)): "
+            let isOption: Bool = field == .files || procedure.fields.contains(field)
+            return problems[field].map { "\(isOption ? option : "")\($0)" }
+        }
+        return .refused(lines.joined(separator: " "))
     }
 }
 

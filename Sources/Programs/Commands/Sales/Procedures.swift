@@ -22,7 +22,7 @@ enum Procedures {
         ProcedureCommand<Suspend>.self, ProcedureCommand<Reinstate>.self,
     ]
     static let account: [any ParsableCommand.Type] = [
-        ProcedureCommand<Recover>.self, ProcedureCommand<Veto>.self,
+        ProcedureCommand<Recover>.self, ProcedureCommand<Veto>.self, ProcedureCommand<Declare>.self,
     ]
 
     enum Request: ProcedureName {
@@ -65,6 +65,12 @@ enum Procedures {
     enum Withdraw: ProcedureName { static let usage: Usage = (.withdraw, "52") }
     enum Suspend: ProcedureName { static let usage: Usage = (.suspend, "D5 --reason duplicate") }
     enum Reinstate: ProcedureName { static let usage: Usage = (.reinstate, "D5") }
+    enum Declare: ProcedureName {
+        static let usage: Usage = (.declare, "--own-attributes yes --not-traded yes")
+    }
+    enum Done: ProcedureName {
+        static let usage: Usage = (.finishStep, "EAC104-2026-1..4 --file answer.pdf")
+    }
     enum Recover: ProcedureName { static let usage: Usage = (.recover, "--allow-recovery yes") }
     enum Veto: ProcedureName { static let usage: Usage = (.veto, "--key solar.key --account A3") }
 }

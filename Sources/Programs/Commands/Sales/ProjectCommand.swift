@@ -20,6 +20,7 @@ struct ProjectCommand: AsyncParsableCommand {
             ("minGrade", RequestField.minGrade.help),
             ("reviewed", "yes for reviewed devices only."), ("forward", "yes for future energy."),
             ("grid", "yes if all devices must be on the grid."),
+            ("irec", "yes for projects that sell I-RECs."),
             ("since", "The earliest year of commissioning."),
             ("seller", "Accounts with commas."), ("order", "available, newest, people or price."),
         ].map { DescribedOption(name: $0, help: $1) }
@@ -50,6 +51,8 @@ struct ProjectCommand: AsyncParsableCommand {
             return "\(id)  \(item.name ?? "")  \(item.availableKilowattHours) kWh  "
                 + "\(price ?? "price on request")  by \(item.seller)"
                 + (item.grades ?? []).map { "  \($0)" }.joined()
+                + (item.irecKilowattHours.map { "  \($0 / WattHours.drecsPerEAC) MWh with I-RECs" }
+                    ?? "")
         }
     }
 }

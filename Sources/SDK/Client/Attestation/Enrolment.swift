@@ -30,6 +30,9 @@ package struct Enrolment {
     }
 
     package let rows: [Row]
+    /// For a programme that is open to all countries.
+    package var country: CountryCode?
+    package var isAttested: Bool = false
     private let programme: UInt64
     private let from: Timestamp
 
@@ -52,7 +55,9 @@ package struct Enrolment {
                 Phrase(verbatim: "There is no programme \(programme)."),
                 advice: "drec programme list has them.")
         }
-        let own = try await signer.client.all(.projects(owner: signer.account, kind: .attested))
+        let own = try await signer.client.all(.projects(owner: signer.account)).filter {
+            $0.kind != .reservation
+        }
         let known = Dictionary(
             own.filter { $0.programme == programme }.map {
                 (PoolRecord.hash(ofFacility: $0.facility ?? ""), $0.id)
@@ -156,6 +161,8 @@ package struct Enrolment {
             (action.programme, action.region, action.facility) = (
                 programme, row.region, row.facility
             )
+            action.country = country?.description ?? ""
+            action.attested = isAttested
             new.append((members, Signer.Submission(action: .openProject(action))))
         }
         var isComplete = true

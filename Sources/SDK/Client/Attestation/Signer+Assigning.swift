@@ -33,6 +33,8 @@ extension Signer {
     ) async throws {
         // The ledger would refuse them one by one, and for their date once they have readings.
         let current = try await client.openAssignments(of: groups.flatMap(\.devices))
+        let pools: [PoolID: V1.Project] = try await client.projects(
+            current.values.filter { $0.start > from }.map(\.project))
         var settled: Set<DeviceID> = []
         func settle(_ device: DeviceID, _ result: AssignmentResult) {
             settled.insert(device)
@@ -41,6 +43,8 @@ extension Signer {
         for (project, devices) in groups {
             for device in devices {
                 guard let open = current[device], open.project == project else { continue }
+                // A tie, unlike an attested pool, can be moved back.
+                if open.start > from, pools[open.project]?.kind == .default { continue }
                 settle(
                     device, open.start <= from ? .known : .refused(Signer.startsLater(open, device))
                 )

@@ -26,6 +26,10 @@ package struct EnergyShares {
         try await add(range, client)
     }
 
+    package init(of ranges: [DRECRange], _ client: NodeClient) async throws {
+        for range in ranges { try await add(range, client) }
+    }
+
     /// What was generated and has standing evidence, in Wh.
     package var total: UInt64 { shares.reduce(0) { $0 + $1.wattHours } }
 

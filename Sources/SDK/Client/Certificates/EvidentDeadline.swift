@@ -60,7 +60,7 @@ extension V1.Programme {
     var isAtEvident: Bool { registry.lowercased().contains("evident") }
 
     func accepts(_ project: V1.Project) -> Bool {
-        project.kind == .attested
+        project.programme != nil
             ? project.programme == number : !attested && [nil, project.country].contains(country)
     }
 }

@@ -6,7 +6,7 @@ import Wire
 
 /// The D-RECs that an account can transfer or redeem.
 package struct Holdings {
-    /// Available runs of D-RECs, the oldest vintage first, and of a vintage the largest first.
+    /// Available runs of D-RECs, the oldest vintage first.
     package let ranges: [DRECRange]
     /// The parts of its lots that are frozen or doubted, which no amount takes.
     package let withheld: [Standing.Part]
@@ -21,28 +21,25 @@ package struct Holdings {
         self.country = country
         let parts = try await client.parts(of: account, .plain, vintage: vintage, country: country)
         withheld = parts.faults
-        ranges = Holdings.ordered(parts.filter { $0.verdict == .available }.map(\.range))
-    }
-
-    private static func ordered(_ ranges: [DRECRange]) -> [DRECRange] {
-        ranges.sorted { ($0.series.vintage, $1.count) < ($1.series.vintage, $0.count) }
+        ranges = parts.filter { $0.verdict == .available }.map(\.range).oldestFirst
     }
 
     /// Exactly `count` D-RECs that are wholly of some origin.
     ///
     /// - Throws: a refusal if the account holds fewer.
     package static func matching(
-        _ origin: EnergyOrigin, of account: AccountID, _ count: UInt64, _ client: NodeClient
-    ) async throws -> [DRECRange] {
-        let runs = try await runs(of: origin, of: account, upTo: count, client)
+        _ origin: EnergyOrigin, of account: AccountID, _ count: UInt64,
+        for purpose: CertificateChoice.Purpose, _ client: NodeClient
+    ) async throws -> CertificateChoice {
+        let runs = try await runs(of: origin, of: account, client)
         let held = runs.reduce(0) { $0 + $1.count }
-        guard held == count else {
+        guard held >= count else {
             throw ClientFailure.refused(
                 Phrase(
                     "The account holds {held} kWh that are wholly of that origin, not {wanted}.",
                     ["held": held, "wanted": count]))
         }
-        return runs.sorted()
+        return CertificateChoice(count, from: runs, for: purpose)
     }
 
     /// All available D-RECs that are wholly of some origin, the oldest vintage first. No range
@@ -55,7 +52,7 @@ package struct Holdings {
         ).ranges.sorted()
         var found = lots
         if origin.needsSearch {
-            let runs = try await runs(of: origin, of: account, upTo: .max, client)
+            let runs = try await runs(of: origin, of: account, client)
             found = lots.intersecting(runs.sorted())
         }
         return found.oldestFirst
@@ -92,21 +89,19 @@ package struct Holdings {
     }
 
     private static func runs(
-        of origin: EnergyOrigin, of account: AccountID, upTo count: UInt64, _ client: NodeClient
+        of origin: EnergyOrigin, of account: AccountID, _ client: NodeClient
     ) async throws -> [DRECRange] {
         var runs: [DRECRange] = []
-        var missing = count
         var cursor: String?
         repeat {
             let page = try await client.get(
                 .matching(
-                    of: account, kilowattHours: count == .max ? nil : missing,
+                    of: account, kilowattHours: nil,
                     country: origin.country, vintage: origin.vintage, kind: origin.kind,
                     offTaker: origin.offTaker, minGrade: origin.minGrade, cursor: cursor))
             runs += page.ranges
-            missing -= min(missing, page.kilowattHours)
             cursor = page.next
-        } while cursor != nil && missing > 0
+        } while cursor != nil
         return runs
     }
 
@@ -120,7 +115,9 @@ package struct Holdings {
     /// Exactly `count` D-RECs, in few ranges.
     ///
     /// - Throws: if the account holds less.
-    package func take(_ count: UInt64) throws -> [DRECRange] {
+    package func take(_ count: UInt64, for purpose: CertificateChoice.Purpose) throws
+        -> CertificateChoice
+    {
         let held = ranges.reduce(0) { $0 + $1.count }
         guard held >= count else {
             let faults = withheld.amounts.map { verdict, energy in
@@ -134,11 +131,7 @@ package struct Holdings {
             }
             throw ClientFailure.refused(Phrase(sentences: [shortage(held, of: count)] + faults))
         }
-        // The largest lots consume the fewest lots; the longest runs of neighbours need the fewest
-        // ranges. A transaction limits both.
-        let taken = Holdings.take(count, from: ranges)
-        guard taken.count > LedgerLimits.rangesPerAction else { return taken }
-        return Holdings.take(count, from: Holdings.ordered(ranges.merged))
+        return CertificateChoice(count, from: ranges, for: purpose)
     }
 
     private func shortage(_ held: UInt64, of wanted: UInt64) -> Phrase {

@@ -1,3 +1,4 @@
+import Ledger
 import LedgerSchema
 import Localization
 package import Primitives
@@ -71,6 +72,8 @@ extension NodeClient {
                         "{range} is doubted.", plural: "{range} are doubted.", count: count,
                         ["range": range]),
             more > 0 ? Phrase("{energy} kWh more cannot be used.", ["energy": more]) : nil,
+            more > 0
+                ? Phrase("That is {energy} kWh in all.", ["energy": blocked.kilowattHours]) : nil,
             [first].explanation(of: first.verdict),
             try await recalls(of: [first]).first.map {
                 Phrase("See recall {number}.", ["number": $0.entry.urlText])
@@ -86,8 +89,26 @@ extension NodeClient {
         }.map(\.range).merged
         guard !ranges.isEmpty else { return [] }
         return try await all(.recalls()).filter {
-            ($0.status == .open || $0.status.isInForce) && !$0.ranges.intersecting(ranges).isEmpty
+            $0.status.isLive && !$0.ranges.intersecting(ranges).isEmpty
         }
+    }
+
+    /// The recalls that pause devices of a producer.
+    package func pausingRecalls(of producer: AccountID) async throws -> [LogIndex] {
+        var found: Set<LogIndex> = []
+        var seen: Set<[ProtoDeviceRange]> = []
+        for recall in try await all(.recalls(producer: producer))
+        where recall.status.isLive && seen.insert(recall.devices).inserted {
+            for batch in Array(DeviceRanges(kept: recall.devices).devices).batched(
+                upTo: V1.pageLimit)
+            {
+                let pausing: [LogIndex] = try await devices(batch).values.compactMap(
+                    \.pausedByRecall)
+                found.formUnion(pausing)
+                if !pausing.isEmpty { break }
+            }
+        }
+        return found.sorted()
     }
 
     /// Refuses the faulty D-RECs of an offer. One that has ended is left for the ledger to refuse.

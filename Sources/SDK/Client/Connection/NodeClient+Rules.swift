@@ -14,7 +14,7 @@ extension NodeClient {
     }
 
     /// Whether energy beyond the allowances waits for an approval now.
-    func requiresApprovals() async throws -> Bool {
+    package func requiresApprovals() async throws -> Bool {
         try await parametersInForce().requiresApprovals(at: clock.now)
     }
 

@@ -52,6 +52,11 @@ package final class DocumentClient: Sendable {
         let documents: [Item]
     }
 
+    private struct Numbered: V1.Response {
+        let messages: [LogIndex]
+        let checkedBefore: UInt64
+    }
+
     private let client: NodeClient
     private let key: any AccountKey
     private let known: Mutex<Node?> = Mutex(nil)
@@ -115,6 +120,29 @@ package final class DocumentClient: Sendable {
             }
         }
         return opened
+    }
+
+    /// An author's messages that may have an invoice number, and the entry before which the node
+    /// has searched.
+    package func messages(numbered number: String, of author: AccountID) async throws -> (
+        messages: [OpenedDocument], checkedBefore: UInt64
+    ) {
+        let hash: Digest = Document.hash(ofInvoiceNumber: number)
+        let resource: Resource<Numbered> = .init(MemberResource.invoiceNumber(hash))
+        let bytes: [UInt8]? = try await client.nilIfRefused(with: [404]) {
+            try await send(
+                .get, resource.path + "?author=\(author)",
+                signed: authorization(.documentReading, hash))
+        }
+        let found: Numbered? = try bytes.map { try resource.decode($0) }
+        var headers: [V1.DocumentHeader] = []
+        if let found, found.messages.count < V1.pageLimit {
+            for number in found.messages { headers.append(try await client.get(.document(number))) }
+        } else {
+            // A node of 0.11.0 has no index, and one that is new to this author has read nothing.
+            headers = try await client.all(.documents(author: author, kind: .message))
+        }
+        return (try await open(headers), found?.checkedBefore ?? 0)
     }
 
     package func file(_ file: Document.Attachment, of header: V1.DocumentHeader) async throws

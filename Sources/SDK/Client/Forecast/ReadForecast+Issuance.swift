@@ -16,10 +16,14 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
     /// Whether reservations may direct some of the energy to buyers.
     package var hasReservations = false
 
-    /// Energy that no approval covers, of which an allowance may issue a little. Nil for none.
+    /// Energy that no approval or allowance covers. Nil for none.
     package var waitingWattHours: UInt64?
     /// The part of it whose devices a recall pauses.
     package var pausedWattHours: UInt64?
+    /// The part of the issued energy that the allowance covers.
+    package var declaredWattHours: UInt64?
+    /// Whether the network's rules let the owner have that part wait instead.
+    package var mayWait: Bool?
 
     package init() {}
 
@@ -34,7 +38,13 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
         sum.hasReservations = left.hasReservations || right.hasReservations
         if let waiting = right.waitingWattHours { sum.add(waiting: waiting) }
         if let paused = right.pausedWattHours { sum.add(paused: paused) }
+        if let declared = right.declaredWattHours { sum.add(declared: declared) }
+        if right.mayWait == true { sum.mayWait = true }
         return sum
+    }
+
+    fileprivate mutating func add(declared energy: UInt64) {
+        declaredWattHours = (declaredWattHours ?? 0) + energy
     }
 
     fileprivate mutating func add(paused energy: UInt64) {
@@ -47,55 +57,31 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
 }
 
 extension ReadForecast {
-    /// An owner's energy adds up to D-RECs separately for each country, year and grade.
+    /// An owner's energy adds up to D-RECs separately for each pool and year.
     private struct Pool: Hashable {
         let country: CountryCode
         let year: Int
-        /// Nil if a recall pauses the device.
-        let grade: ProtoGrade?
-
-        /// A file carries no signatures of meters, so its energy is reviewed at best.
-        init(
-            of device: ResolvedDevice, _ record: V1.Device?, in period: Range<Timestamp>, year: Int,
-            hasLocalDays: Bool
-        ) {
-            country = device.country
-            self.year = year
-            var isCovered: Bool = false
-            if let record, let coverage = record.coverage,
-                device.capacityWatts <= coverage.capacityWatts
-            {
-                isCovered = coverage.firstDay <= period.lowerBound
-                if hasLocalDays, let details = record.details {
-                    isCovered = details.isOnOrAfter(
-                        coverage.firstDay, period, registered: record.registered)
-                }
-            }
-            grade = record?.pausedByRecall != nil ? nil : isCovered ? .reviewed : .declared
-        }
+        let outcome: ExpectedGrades.Outcome
     }
 
-    package func issuance() async throws -> [AccountID: ExpectedIssuance] {
+    package func issuance(waits: Bool = false) async throws -> [AccountID: ExpectedIssuance] {
         var result: [AccountID: ExpectedIssuance] = [:]
         for (owner, owned) in Dictionary(grouping: series.values, by: \.device.owner) {
-            result[owner] = try await issuance(to: owner, owned)
+            result[owner] = try await issuance(to: owner, owned, waits: waits)
         }
         return result
     }
 
-    private func issuance(to owner: AccountID, _ owned: [Series]) async throws -> ExpectedIssuance {
+    private func issuance(to owner: AccountID, _ owned: [Series], waits: Bool) async throws
+        -> ExpectedIssuance
+    {
         var result = ExpectedIssuance()
         var pools: [Pool: UInt64] = [:]
         let counters = try await lastCounters(of: owned, owner)
         let projects = try await recorded.client.all(.projects(owner: owner, kind: .default))
-        let needsApprovals = try await recorded.client.requiresApprovals()
-        var records: [DeviceID: V1.Device] = [:]
-        var hasLocalDays: Bool = false
-        if needsApprovals || projects.contains(where: { $0.grade == .reviewed }) {
-            records = try await recorded.client.devices(owned.map(\.device.id))
-            hasLocalDays = try await recorded.client.hasRules10()
-        }
-        for one in owned {
+        var grades: ExpectedGrades = try await .init(
+            of: owner, owned.map(\.device.id), pools: projects, waits: waits, recorded.client)
+        for one in owned.sorted(by: { $0.device.id < $1.device.id }) {
             let rows = one.rows.filter { $0.outcome != .refused }
             let first = rows.firstIndex { $0.record.kind == .aggregate && $0.outcome.isNew }
             let counter = counters[one.device.id].flatMap { value in first.map { ($0, value) } }
@@ -109,9 +95,10 @@ extension ReadForecast {
                 if outcome == .accepted {
                     let start = rows[window.index].record.start ?? window.middle
                     let pool = Pool(
-                        of: one.device, records[one.device.id],
-                        in: start..<max(start, rows[window.index].record.end),
-                        year: CivilDay(window.middle).year, hasLocalDays: hasLocalDays)
+                        country: one.device.country, year: CivilDay(window.middle).year,
+                        outcome: grades.place(
+                            energy, of: one.device,
+                            in: start..<max(start, rows[window.index].record.end)))
                     pools[pool, default: 0] += energy
                 } else {
                     // The node has not checked the size of attested readings yet.
@@ -122,12 +109,15 @@ extension ReadForecast {
         for (id, change) in corrections {
             guard let device = series[id]?.device, device.owner == owner else { continue }
             let pool = Pool(
-                of: device, records[device.id], in: change.start..<max(change.start, change.end),
-                year: CivilDay(change.start).year, hasLocalDays: hasLocalDays)
+                country: device.country, year: CivilDay(change.start).year,
+                outcome: grades.place(
+                    change.after ?? 0, of: device, in: change.start..<max(change.start, change.end))
+            )
             pools[pool, default: 0] += change.after ?? 0
         }
         guard !pools.isEmpty else { return result }
-        add(pools, after: projects, needsApprovals: needsApprovals, to: &result)
+        add(pools, after: projects, needsApprovals: grades.allowance != nil, to: &result)
+        if result.declaredWattHours != nil { result.mayWait = grades.hasRules10 }
         result.hasReservations = try await recorded.client.first(.reservations(owner: owner)) != nil
         return result
     }
@@ -137,14 +127,16 @@ extension ReadForecast {
         to result: inout ExpectedIssuance
     ) {
         for (pool, energy) in pools {
-            if pool.grade == nil || pool.grade == .declared && needsApprovals {
+            guard case .issued(let grade, let facility) = pool.outcome else {
                 result.add(waiting: energy)
-                if pool.grade == nil { result.add(paused: energy) }
+                if pool.outcome == .paused { result.add(paused: energy) }
                 continue
             }
+            if grade == .declared, needsApprovals, energy > 0 { result.add(declared: energy) }
             let open: UInt64 =
                 projects.first {
-                    $0.country == pool.country && $0.grade ?? .declared == pool.grade
+                    $0.country == pool.country && $0.grade ?? .declared == grade
+                        && ($0.facility == nil ? nil : $0.id) == facility
                 }?
                 .series.first { $0.vintage == pool.year }?.openWattHours ?? 0
             result.wattHours += energy

@@ -101,7 +101,7 @@ extension DoubleCountingGuard {
         var projects = try await client.allIfSupported(.projects(facilityHash: hash))
         if projects == nil { projects = try await client.all(.projects(kind: .attested)) }
         let same = (projects ?? []).filter {
-            PoolRecord.hash(ofFacility: $0.facility ?? "") == hash
+            PoolRecord.hash(ofFacility: $0.facility ?? "") == hash && $0.kind != .reservation
         }
         guard !same.isEmpty else { return }
         let sameRegistry = try await registry(of: action.programme).programmes

@@ -41,6 +41,7 @@ package struct FileImport {
     private var finished: [Int: Finished] = [:]
     private var totals = ReadTotals()
     private var rows = 0
+    private var isDeclared: [PoolID: Bool] = [:]
     private var failure: (any Error)?
 
     package init(_ file: ReadFile, _ importer: ReadImport) {
@@ -78,7 +79,9 @@ package struct FileImport {
         if let failure { throw failure }
         // The file is recorded, so a failure here must not make its sender repeat it.
         totals.issuedAfterWaiting = (try? await idle.first?.issueReady(after: totals)) ?? 0
-        if totals.waitingForApproval > 0, let recalls = try? await idle.first?.pausingRecalls() {
+        if totals.waitingForApproval > 0, let signer = idle.first?.signer,
+            let recalls = try? await signer.client.pausingRecalls(of: signer.account)
+        {
             totals.pausingRecalls = recalls
         }
         return totals
@@ -134,6 +137,20 @@ package struct FileImport {
         return Finished(importer: importer, step: step, failure: failure)
     }
 
+    private mutating func countDeclared(in events: [ReadEvent], _ importer: ReadImport) async throws
+    {
+        var issued: [PoolID: UInt64] = [:]
+        for case .issued(let issue, _) in events {
+            issued[issue.series.project, default: 0] += issue.wattHours
+        }
+        let new: Set<PoolID> = Set(issued.keys).subtracting(isDeclared.keys)
+        let declared: Set<PoolID> = try await importer.declaredPools(among: new)
+        for pool in new { isDeclared[pool] = declared.contains(pool) }
+        for (pool, energy) in issued where isDeclared[pool] == true {
+            totals.declaredWattHours += energy
+        }
+    }
+
     private mutating func finishOldest(_ group: inout Group, _ report: (Step) async throws -> Void)
         async
     {
@@ -146,6 +163,11 @@ package struct FileImport {
         failure = failure ?? finished.failure
         var step = finished.step
         totals.add(step.totals)
+        do {
+            try await countDeclared(in: step.events, finished.importer)
+        } catch {
+            failure = failure ?? error
+        }
         rows = min(rows + step.rows, file.rowCount)
         (step.totals, step.rows) = (totals, rows)
         do {

@@ -41,6 +41,8 @@ package struct ReadTotals: Sendable {
     package internal(set) var heldForAttestors = 0
     package internal(set) var waitingForApproval = 0
     package internal(set) var waitingWattHours: UInt64 = 0
+    /// Issued without an approval, on a network that requires them.
+    package internal(set) var declaredWattHours: UInt64 = 0
     /// The Wh of earlier submissions that an approval covers by now.
     package internal(set) var issuedAfterWaiting: UInt64 = 0
     /// If rows wait: the recalls that pause devices of the account.
@@ -57,6 +59,12 @@ package struct ReadTotals: Sendable {
     package internal(set) var hasWithdrawn = false
 
     package var refused: Int { refusals.values.reduce(0, +) }
+
+    /// Adds what a dry run cannot tell row by row.
+    package mutating func expect(_ issuance: ExpectedIssuance) {
+        declaredWattHours += issuance.declaredWattHours ?? 0
+        waitingWattHours += issuance.waitingWattHours ?? 0
+    }
 
     mutating func add(_ other: ReadTotals) {
         accepted += other.accepted

@@ -7,14 +7,27 @@ extension ReadImport {
     /// Rows before an approval's first day wait for good, and must not slow down every import.
     private static let readyEntries: Int = 20
 
-    func pausingRecalls() async throws -> [LogIndex] {
-        var named: Set<DeviceID> = []
-        for recall in try await signer.client.all(.recalls(producer: signer.account))
-        where recall.status == .open || recall.status.isInForce {
-            named.formUnion(DeviceRanges(kept: recall.devices).devices)
+    /// The pools among some whose energy is declared although approvals are required.
+    func declaredPools(among pools: Set<PoolID>) async throws -> Set<PoolID> {
+        let declared: [PoolID] = try await signer.client.projects(pools.sorted()).values.filter {
+            $0.grade == .declared
+        }.map(\.id)
+        guard !declared.isEmpty, try await signer.client.requiresApprovals() else { return [] }
+        return Set(declared)
+    }
+
+    /// Makes the current account's unapproved energy wait, if the plan asks for that.
+    func waiveAllowance() async throws {
+        guard plan.waits, !plan.isDryRun,
+            try await signer.client.get(.account(signer.account)).allowanceWattHours != nil
+        else { return }
+        do {
+            _ = try await signer.submit(
+                .waiveAllowance(.init()),
+                channel: recorded.source == .paymentEvent ? .api : recorded.source)
+        } catch ClientFailure.refused(let reason) where reason.code == .alreadySo {
+            // Another batch was quicker.
         }
-        let devices: [DeviceID: V1.Device] = try await signer.client.devices(named.sorted())
-        return Set(devices.values.compactMap(\.pausedByRecall)).sorted()
     }
 
     /// Issues the account's latest rows that waited and are covered now, for instance because their

@@ -18,7 +18,8 @@ enum MemberResource {
     static let resolvedContents: String = "/v1/contents/resolve"
 
     static func file(_ hash: Digest) -> String { "/v1/files/\(hash)" }
-    static func profile(_ root: Digest) -> String { "\(profiles)/\(root)" }
+    static func invoiceNumber(_ hash: Digest) -> String { "/v1/invoice-numbers/\(hash)" }
+static func profile(_ root: Digest) -> String { "\(profiles)/\(root)" }
     static func erasure(of root: Digest) -> String { profile(root) + "/erase" }
 }
 

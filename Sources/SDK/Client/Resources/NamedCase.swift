@@ -81,3 +81,4 @@ extension KeyedDecodingContainer {
         Word(rawValue: try decode(String.self, forKey: key))
     }
 }
+extension ProtoRegistryStep: NamedCase {}

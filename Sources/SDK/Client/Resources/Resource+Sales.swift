@@ -23,7 +23,7 @@ extension Resource<V1.Supply> {
     package static func supply(_ query: SupplyQuery) -> Self {
         Self(
             AccountRecord.list.path(query.seller, "supply"),
-            ["page": query.page, "sale": query.sale]
+            ["page": query.page, "sale": query.sale, "irecs": query.irecs?.rawValue]
         )
         .adding(query.origin.parameters)
         .adding(query.without.map { ["without": $0.text.replacing(" ", with: "")] } ?? [:])
@@ -58,7 +58,20 @@ extension ListResource<V1.Delivery> {
     }
 }
 
+extension Resource<ReservationWaiting> {
+    package static func waiting(for reservation: LogIndex, of owner: AccountID? = nil) -> Self {
+        Self(ReservationRecord.list.path(reservation, "waiting"), ["owner": owner])
+    }
+}
+
 extension NodeClient {
+    /// Empty from a node of 0.11.0.
+    package func registryTasks(of account: AccountID?) async throws -> [V1.RegistryTask] {
+        try await find(
+            Resource<V1.Page<V1.RegistryTask>>("/v1/registry-tasks", ["account": account]))?.items
+            ?? []
+    }
+
     /// All results of a search of the market.
     package func listings(_ query: MarketQuery) async throws -> [WithJSON<V1.Listing>] {
         var query: MarketQuery = query

@@ -1,7 +1,7 @@
 import Client
 import Ledger
 package import LedgerSchema
-import Localization
+package import Localization
 package import Primitives
 import Wire
 
@@ -31,9 +31,21 @@ package struct SelectedCertificates: Sendable {
     package let portions: [[DRECRange]]
     /// The countries of generation.
     package let countries: [CountryCode]
+    /// The whole MWh of which an amount takes only a part.
+    var broken: DRECRange?
+
+    package var warning: Phrase? { broken?.breakWarning }
 
     package var kilowattHours: UInt64 { ranges.kilowattHours }
     package var vintages: [UInt32] { Set(ranges.map(\.series.vintage)).sorted() }
+}
+
+extension DRECRange {
+    var breakWarning: Phrase {
+        Phrase(
+            "This takes a part of the MWh {range}, which then cannot become an I-REC.",
+            ["range": shortName])
+    }
 }
 
 extension RequestReader {
@@ -55,21 +67,29 @@ extension Trading {
     ///   - preferred: narrower origins, of which the first with enough certificates is taken.
     ///   - allowsFaults: whether named ranges may be frozen or doubted. An amount never is.
     func select(
-        _ selection: CertificateSelection, preferring preferred: [EnergyOrigin] = [],
+        _ selection: CertificateSelection, for purpose: CertificateChoice.Purpose = .redemption,
+        preferring preferred: [EnergyOrigin] = [],
         allowsFaults: Bool = false
     ) async throws -> SelectedCertificates {
         let ranges: [DRECRange]
+        var broken: DRECRange?
         switch selection {
         case .ranges(let named):
             if !allowsFaults { try await client.requireUsable(named) }
             ranges = named.sorted()
         case .amount(let count, let origin):
-            ranges = try await take(count, of: origin, preferring: preferred)
+            let choice: CertificateChoice = try await take(
+                count, of: origin, for: purpose, preferring: preferred)
+            ranges = choice.ranges
+            if choice.broken != nil, try await client.irecProgramme() != nil {
+                broken = choice.broken
+            }
         }
         let countries = try await client.countries(of: ranges.map(\.series.project))
         return SelectedCertificates(
             ranges: ranges, portions: try await portions(of: ranges),
-            countries: Set(countries.values).sorted { $0.description < $1.description })
+            countries: Set(countries.values).sorted { $0.description < $1.description },
+            broken: broken)
     }
 
     /// The ledger checks a single transaction by itself. Several are checked here first, so that a
@@ -94,18 +114,21 @@ extension Trading {
     }
 
     private func take(
-        _ count: UInt64, of origin: EnergyOrigin, preferring preferred: [EnergyOrigin] = []
-    ) async throws -> [DRECRange] {
+        _ count: UInt64, of origin: EnergyOrigin, for purpose: CertificateChoice.Purpose,
+        preferring preferred: [EnergyOrigin] = []
+    ) async throws -> CertificateChoice {
         for narrower in preferred {
-            do { return try await take(count, of: narrower) } catch ClientFailure.refused {
+            do { return try await take(count, of: narrower, for: purpose) } catch ClientFailure
+                .refused
+            {
                 continue
             }
         }
         guard !origin.needsSearch else {
-            return try await Holdings.matching(origin, of: account, count, client)
+            return try await Holdings.matching(origin, of: account, count, for: purpose, client)
         }
         return try await Holdings(
             of: account, vintage: origin.vintage, country: origin.country, client
-        ).take(count)
+        ).take(count, for: purpose)
     }
 }

@@ -43,7 +43,7 @@ extension Trading {
     package func preview(_ request: TransferRequest) async throws -> TransferPreview {
         var invalid = InvalidRequest()
         let certificates = try await invalid.attempt(request.certificates.field) {
-            try await select(request.certificates)
+            try await select(request.certificates, for: .transfer)
         }
         let recipient = try await invalid.attempt(.recipient) {
             try await resolve(request.recipient, allowsOwnAccount: request.allowsOwnAccount)

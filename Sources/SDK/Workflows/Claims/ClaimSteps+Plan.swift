@@ -157,13 +157,15 @@ private struct Planner {
     mutating func contribute(_ kilowattHours: UInt64) async throws {
         let official: [DRECRange] = lots.filter { $0.notes.contains(.registryNumber) }.map(\.range)
         while true {
-            let whole: [DRECRange] = outside.intersecting(official).compactMap(\.wholeMegawattHours)
+            let whole: [DRECRange] = outside.intersecting(official).wholeMegawattHours
                 .oldestFirst
                 .first(kilowattHours: kilowattHours - kilowattHours % WattHours.drecsPerEAC)
             let chosen: [DRECRange] =
                 (whole
-                + outside.subtracting(official).oldestFirst.first(
-                    kilowattHours: kilowattHours - whole.kilowattHours)).merged
+                + CertificateChoice(
+                    kilowattHours - whole.kilowattHours, from: outside.subtracting(official),
+                    for: .redemption
+                ).ranges).merged
             guard chosen.kilowattHours == kilowattHours else {
                 throw ClientFailure.refused(
                     Phrase(
@@ -221,14 +223,5 @@ extension [V1.Redemption] {
     package var unprovenDoubts: [DRECRange] {
         flatMap(\.parts).filter(\.hasUnprovenDoubt).map(\.range)
             .merged
-    }
-}
-
-extension DRECRange {
-    fileprivate var wholeMegawattHours: DRECRange? {
-        let size: UInt64 = WattHours.drecsPerEAC
-        return DRECRange(
-            series: series, first: DRECSerial((first.rawValue + size - 2) / size * size + 1),
-            last: DRECSerial(last.rawValue / size * size))
     }
 }

@@ -25,6 +25,7 @@ extension Business {
             fields["ownAttributes"] = input.flag(.ownAttributes).map { $0 ? "yes" : "no" }
             _ = try await input.invalid.attempt(.devices) { try await requireOwn(devices) }
         }
+        let declaration: ProtoDeclare = input.declaration()
         let names: [Substring] = (input.text(.to) ?? "").split(separator: ";")
         let readers: [AccountID]? = try await input.invalid.attempt(.to) {
             try await self.readers(names, areReviewers: devices != nil)
@@ -34,6 +35,7 @@ extension Business {
             upload(
                 devices == nil ? .case : .evidence, fields, files: files, to: readers ?? [],
                 replacing: old))
+        if devices != nil { try await declareIfNew(declaration) }
         return Outcome(number: old ?? entry, message: sent)
     }
 
@@ -113,9 +115,12 @@ extension Business {
             fields, files: files + [file], to: deal.thread.parties + [.initiative])
         // A suspended account can open a case, but cannot write in the sale.
         if try await client.get(.account(account)).status == .active {
+            var message: SaleDocument = .init()
+            message.type = .note
+            message.dispute = opened
             try await submit(
                 upload(
-                    .message, ["type": MessageType.note.rawValue, "case": "\(opened.rawValue)"],
+                    .message, message.fields,
                     to: deal.thread.parties, in: deal.thread.number))
         }
         return Outcome(

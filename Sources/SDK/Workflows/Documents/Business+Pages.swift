@@ -14,6 +14,8 @@ extension ProjectPresentation {
             .spot: sellsSpot ? "yes" : "no", .forward: sellsForward ? "yes" : "no",
             .minimumOrder: minimumKilowattHours > 0 ? "\(minimumKilowattHours)" : "",
             .currency: currency.code,
+            .irecPrice: irecPrice.map { LocalNumber.text(decimal: Money($0, currency).decimal) }
+                ?? "",
             .price: price.map { LocalNumber.text(decimal: Money($0, currency).decimal) } ?? "",
         ]
     }
@@ -32,9 +34,10 @@ extension ProjectPresentation {
         devices = input.devices() ?? devices
         (sellsSpot, sellsForward) = (input.flag(.spot) ?? true, input.flag(.forward) ?? false)
         minimumKilowattHours = input.decimal(.minimumOrder, in: 0...Self.numberLimit) ?? 0
-        if input.text(.price) != nil { input.require(.currency) }
+        if input.text(.price) != nil || input.text(.irecPrice) != nil { input.require(.currency) }
         currency = input.currency() ?? .dollar
         price = input.price(in: currency)
+        irecPrice = input.price(.irecPrice, in: currency)
     }
 }
 
@@ -55,6 +58,7 @@ extension Business {
             (text($0) ?? kept[$0]).flatMap { $0.isEmpty ? nil : $0 }
         }
         let page: ProjectPresentation = ProjectPresentation(&input)
+        let declaration: ProtoDeclare = input.declaration()
         if input.flag(.consent) != true {
             input.invalid.problems[.consent] = Phrase(
                 "Confirm that the people shown have agreed to publication.")
@@ -71,6 +75,7 @@ extension Business {
         try input.invalid.check()
         let entry: LogIndex = try await submit(
             upload(.page, page.fields, files: photos ?? [], replacing: old?.header.number))
+        try await declareIfNew(declaration)
         let price: Phrase? = page.price.map {
             Phrase("The price is {price} per MWh.", ["price": Money($0, page.currency)])
         }

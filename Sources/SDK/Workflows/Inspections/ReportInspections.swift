@@ -12,10 +12,6 @@ package struct ReportInspections: Sendable {
     package let parts: [V1.InspectedEnergy]
     private let uninspectedWattHours: UInt64
 
-    package init(_ report: ClaimReport, of account: AccountID, _ client: NodeClient) async throws {
-        try await self.init(report.redemptions(of: account, client), client)
-    }
-
     package init(_ redemptions: [V1.Redemption], _ client: NodeClient) async throws {
         let ranges: [DRECRange] = redemptions.flatMap(\.ranges).merged
             .subtracting(redemptions.flatMap(\.parts).faults.map(\.range).merged)

@@ -17,6 +17,8 @@ package struct MonthlyOrder: Equatable, Sendable {
     /// In kWh a month.
     package let maximum: UInt64?
     package let origin: EnergyOrigin
+    /// Whether a redemption may take energy of another year than the electricity's.
+    package var takesAnyYear: Bool = false
 
     package init(
         _ destination: Destination, percent: UInt64, maximum: UInt64?, origin: EnergyOrigin
@@ -42,11 +44,21 @@ package struct MonthlyOrder: Equatable, Sendable {
         guard let destination else { throw reader.invalid }
         try reader.invalid.check()
         self.init(destination, percent: percent ?? 100, maximum: maximum, origin: origin)
+        takesAnyYear = redeems && text(.anyYear) == "yes"
     }
 
-    /// The kWh that a run takes of the result of ``Trading/lots(for:)``.
+    /// The kWh that a run takes of the result of ``Trading/lots(for:in:)``.
     package func amount(of lots: [DRECRange]) -> UInt64 {
         min(lots.kilowattHours * percent / 100, maximum ?? .max)
+    }
+
+    /// The parts of those lots that an amount takes.
+    package func choose(_ amount: UInt64, from lots: [DRECRange]) -> [DRECRange] {
+        let purpose: CertificateChoice.Purpose =
+            if case .redeem = destination { .redemption } else { .transfer }
+        return lots.sorted().intersecting(
+            CertificateChoice(amount, from: lots, for: purpose).ranges
+        ).oldestFirst
     }
 }
 
@@ -61,9 +73,13 @@ extension Trading {
         return order
     }
 
-    /// All available certificates of the order's origin.
-    package func lots(for order: MonthlyOrder) async throws -> [DRECRange] {
-        try await Holdings.all(of: order.origin, of: account, client)
+    /// All available certificates of the order's origin that a month's run may take.
+    package func lots(for order: MonthlyOrder, in month: CivilMonth) async throws -> [DRECRange] {
+        var origin: EnergyOrigin = order.origin
+        if case .redeem = order.destination, !order.takesAnyYear {
+            origin.vintage = UInt32(CivilDay(month.start).year)
+        }
+        return try await Holdings.all(of: origin, of: account, client)
     }
 
     /// One transaction of a run, checked like a single redemption or transfer.

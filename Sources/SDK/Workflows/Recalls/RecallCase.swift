@@ -53,7 +53,7 @@ package struct RecallCase: Sendable {
 
     /// The recalls that a reviewer has yet to confirm, or to finish marking.
     package var unconfirmed: [V1.Recall] {
-        recalls.filter { !$0.complete && ($0.status == .open || $0.status.isInForce) }
+        recalls.filter { !$0.complete && $0.status.isLive }
     }
 
     package var readings: FalseReadings {

@@ -101,7 +101,12 @@ package struct ReplacementPlan: Sendable {
         var left: [AccountID: UInt64] = shares
         for debt in unpaid.indices {
             let holder: AccountID = unpaid[debt].holder
-            for source in stock.indices where fits(stock[source].series, unpaid[debt].series) {
+            for source in sources(for: unpaid[debt].series) {
+                if isFacility(stock[source].series) {
+                    moveChoiceToFront(
+                        of: source,
+                        min(left[holder, default: .max], Array(unpaid[debt].ranges).kilowattHours))
+                }
                 while true {
                     let amount: UInt64 = min(
                         left[holder, default: .max], unpaid[debt].ranges.nextBatch.kilowattHours,
@@ -114,6 +119,23 @@ package struct ReplacementPlan: Sendable {
                 }
             }
         }
+    }
+
+    /// A facility's energy is replaced by a facility's where possible, so that it can be certified.
+    private func sources(for series: SeriesID) -> [Int] {
+        let all: [Int] = stock.indices.filter { fits(stock[$0].series, series) }
+        let alike: Set<Int> = .init(
+            all.filter { isFacility(stock[$0].series) == isFacility(series) })
+        return all.filter(alike.contains) + all.filter { !alike.contains($0) }
+    }
+
+    private func isFacility(_ series: SeriesID) -> Bool { pools[series.project]?.facility != nil }
+
+    private mutating func moveChoiceToFront(of source: Int, _ kilowattHours: UInt64) {
+        let lots: [DRECRange] = stock[source].lots.sorted()
+        let chosen: [DRECRange] = CertificateChoice(kilowattHours, from: lots, for: .transfer)
+            .ranges
+        stock[source].lots = (lots.intersecting(chosen) + lots.subtracting(chosen))[...]
     }
 
     private func rank(_ series: SeriesID) -> (grade: ProtoGrade, vintage: UInt32, pool: PoolID) {

@@ -1,6 +1,6 @@
 import Client
 package import LedgerSchema
-import Localization
+package import Localization
 package import Primitives
 import SwiftProtobuf
 import Wire
@@ -40,6 +40,23 @@ extension Trading {
     package func action(for request: RegistryRequest) async throws -> AnyAction {
         try await client.requireUsable([request.range])
         return try request.action()
+    }
+
+    /// Nil unless MWh of a pool without a facility have energy of several devices.
+    package func mixingWarning(about ranges: [DRECRange]) async throws -> Phrase? {
+        let pools: [PoolID: V1.Project] = try await client.projects(ranges.map(\.series.project))
+        for range in ranges where pools[range.series.project]?.facility == nil {
+            // A node without the history must not stop the request.
+            let sources: [EnergyShares.Share] =
+                (try? await EnergyShares(of: range, client).shares) ?? []
+            guard Set(sources.map(\.device)).count > 1 else { continue }
+            return Phrase(
+                """
+                {certificates} mix several devices, which the registry must know as one group. \
+                A facility for each plant keeps later energy apart.
+                """, ["certificates": range.shortName])
+        }
+        return nil
     }
 
     /// Requests for the whole MWh that are due: all, or those that a reservation has delivered.

@@ -59,8 +59,10 @@ extension RequestReader {
         return nil
     }
 
-    mutating func price(in currency: Currency, part: String? = nil) -> UInt64? {
-        minorUnits(.price, part: part, of: currency, upTo: Money.priceLimit)
+    mutating func price(_ field: RequestField = .price, in currency: Currency, part: String? = nil)
+        -> UInt64?
+    {
+        minorUnits(field, part: part, of: currency, upTo: Money.priceLimit)
     }
 
     mutating func money(_ field: RequestField, in currency: Currency) -> Money? {

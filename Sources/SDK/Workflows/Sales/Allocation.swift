@@ -12,6 +12,19 @@ package struct Allocation: Sendable {
     /// For each line, the oldest vintage first.
     var lines: [[DRECRange]] = []
 
+    /// The chosen MWh whose I-RECs are not recorded yet.
+    package fileprivate(set) var uncertified: [DRECRange] = []
+    /// For each whole MWh that plain energy takes a part of.
+    package fileprivate(set) var warnings: [Phrase] = []
+
+    /// Nil unless the seller must get I-RECs before it can accept.
+    package var missingIRECs: Phrase? {
+        guard !uncertified.isEmpty else { return nil }
+        return Phrase(
+            "Get the I-RECs for {certificates} first. You can accept once they are recorded.",
+            ["certificates": PhraseValue.list(uncertified.map { .text($0.shortName) })])
+    }
+
     package var ranges: [DRECRange] { Array(lines.joined()).merged }
 
     /// Nil if every line is filled.
@@ -76,12 +89,29 @@ extension Business {
         for (index, line) in terms.lines.enumerated() {
             var query: SupplyQuery = SupplyQuery(of: seller, page: line.page, line.origin)
             query.sale = sale
+            query.irecs = line.hasIRECs ? .possible : nil
             let supply: [DRECRange] = try await self.supply(query, among: line.devices)
             if !supply.isEmpty {
                 allocation.terms.lines[index].origin.vintages = Set(supply.map(\.series.vintage))
             }
-            let free: [DRECRange] = supply.subtracting(allocation.ranges).oldestFirst
-            allocation.lines.append(Holdings.take(line.kilowattHours, from: free).oldestFirst)
+            var issued: [DRECRange] = []
+            if line.hasIRECs {
+                query.irecs = .issued
+                let ready: [DRECRange] = try await self.supply(query, among: line.devices)
+                    .subtracting(allocation.ranges)
+                issued = CertificateChoice(line.kilowattHours, from: ready, for: .transfer).ranges
+            }
+            let taken: [DRECRange] = (allocation.ranges + issued).merged
+            let rest: CertificateChoice = .init(
+                line.kilowattHours - issued.kilowattHours, from: supply.subtracting(taken),
+                for: .transfer, pieces: LedgerLimits.rangesPerAction - taken.count)
+            if line.hasIRECs { allocation.uncertified += rest.ranges }
+            if let broken = rest.broken, seller == account, sale == nil,
+                try await client.irecProgramme() != nil
+            {
+                allocation.warnings.append(broken.breakWarning)
+            }
+            allocation.lines.append((issued + rest.ranges).merged.oldestFirst)
         }
         return allocation
     }
@@ -95,6 +125,7 @@ extension Business {
             var query: SupplyQuery = SupplyQuery(of: deal.seller, page: nil, OriginFilter())
             query.origin.offTakers = [offTaker]
             query.sale = sale.entry
+            query.irecs = deal.terms?.hasIRECs == true ? .issued : nil
             found.append((offTaker.phrase, try await client.get(.supply(query)).kilowattHours))
         }
         return found

@@ -40,10 +40,10 @@ package struct BookEntry: Sendable {
 
     package var fields: [String: String] {
         [
-            "date": day.text, "kind": kind.rawValue, "number": document?.fields["number"] ?? "",
+            "date": day.text, "kind": kind.rawValue, "number": document?.sale.number ?? "",
             "invoice": invoice, "net": net.decimal,
             "tax": Money(total.minor - net.minor, total.currency).decimal, "total": total.decimal,
-            "bankDate": document?.bankDay?.text ?? "",
+            "bankDate": document?.sale.bankDay?.text ?? "",
             "document": document.map { "\($0.header.number.rawValue)" } ?? "",
         ]
     }
@@ -60,28 +60,14 @@ extension CivilDay {
 
 /// The fields of a seller's message that its books rest on.
 extension OpenedDocument {
-    private static let utcOffsets: ClosedRange<Int> = -14 * 3_600...14 * 3_600
-
-    /// The seconds by which the seller's clocks were ahead of UTC; nil from release 0.10.0.
-    var utcOffset: Int? {
-        fields["utcOffset"].flatMap { Int($0) }.flatMap { Self.utcOffsets.contains($0) ? $0 : nil }
-    }
-
-    /// With tax, in minor units.
-    var amount: Int128? {
-        fields["amount"].flatMap { UInt64(decimal: $0) }.flatMap { $0 > 0 ? Int128($0) : nil }
-    }
-
     /// The author's local day.
-    package var day: CivilDay { CivilDay(header.time, utcOffset: utcOffset ?? 0) }
-
-    var bankDay: CivilDay? {
-        fields["day"].flatMap { Moment(argument: $0)?.timestamp }.map { CivilDay($0) }
-    }
+    package var day: CivilDay { CivilDay(header.time, utcOffset: sale.utcOffset ?? 0) }
 
     /// Money counts on the bank's day, unless that month was closed when it was recorded.
     var bookingDay: CivilDay {
-        guard let bankDay, bankDay <= day, CivilMonth(bankDay.start) == CivilMonth(day.start) else {
+        guard let bankDay = sale.bankDay, bankDay <= day,
+            CivilMonth(bankDay.start) == CivilMonth(day.start)
+        else {
             return day
         }
         return bankDay
@@ -89,6 +75,6 @@ extension OpenedDocument {
 
     /// Times have whole seconds, so a document also says whether its author saw the escrow closed.
     func follows(closingAt time: Timestamp) -> Bool {
-        header.time > time || header.time == time && fields["closed"] == "yes"
+        header.time > time || header.time == time && sale.sawClosed
     }
 }

@@ -1,7 +1,7 @@
 package import Client
 package import Ledger
 import LedgerSchema
-package import Localization
+import Localization
 package import Primitives
 import Wire
 
@@ -17,12 +17,11 @@ package struct ForwardState: Sendable {
     package var isDelivering: Bool { committed > 0 }
 }
 
-/// Invoices, and the checks that protect the buyer who pays them.
+/// Invoices, and the state of a forward sale that they follow from.
 extension Business {
     /// The length of a number in a party's books.
     package static let numberLength: Int = 60
     private static let paymentDays: ClosedRange<UInt64> = 7...59
-    private static let takeoverWarningSeconds: UInt64 = 30 * Timestamp.secondsPerDay
 
     /// Nil unless the request names a reservation of its buyer for the same quantity.
     package func forwardState(of deal: Deal) async throws -> ForwardState? {
@@ -58,7 +57,7 @@ extension Business {
         }
         let requests: [OpenedDocument] = try await documents.open(later)
         if let found = requests.last(where: {
-            SaleTerms($0.fields)?.reservation == reservation.entry
+            $0.sale.terms?.reservation == reservation.entry
         }) {
             return found.header.thread
         }
@@ -102,16 +101,35 @@ extension Business {
     ///
     /// A forward sale invoices the energy of past months that earlier invoices lack, so late and
     /// withdrawn readings carry over by themselves.
-    package func draft(for deal: Deal, _ deliveries: [V1.Delivery]) -> SaleTerms? {
-        guard deal.stage == .agreed, var terms = deal.terms else {
-            return deal.sale != nil && deal.stage != .cancelled && deal.validInvoices.isEmpty
-                ? deal.terms : nil
+    package func draft(for deal: Deal, _ deliveries: [V1.Delivery]) async throws -> SaleDocument? {
+        guard var terms = deal.terms?.withoutDevices else { return nil }
+        guard deal.stage == .agreed, let entry = terms.reservation else {
+            guard deal.sale != nil, deal.stage != .cancelled, deal.validInvoices.isEmpty else {
+                return nil
+            }
+            var draft: SaleDocument = .init(terms)
+            draft.serials = deal.invoices.last?.document.sale.serials ?? []
+            if terms.hasIRECs {
+                draft.irecs = try await IRECNumbers(of: ranges(of: deal), client).text
+            }
+            return draft
         }
-        let month: CivilMonth = CivilMonth(deal.day(at: now).start)
-        let due: UInt64 = deliveries.filter { $0.month < month }.reduce(0) { $0 + $1.wattHours }
+        let month: CivilMonth = .init(deal.day(at: now).start)
+        let due: UInt64 = deliveries.filter { $0.month < month || terms.hasIRECs }.reduce(0) {
+            $0 + $1.wattHours
+        }
         guard due > deal.invoicedWattHours else { return nil }
         terms.lines[0].wattHours = due - deal.invoicedWattHours
-        return terms
+        let reservation: V1.Reservation = try await client.get(.reservation(entry))
+        if terms.hasIRECs {
+            return try await ForwardIRECs(reservation, client).draft(
+                upTo: terms, after: deal.validInvoices)
+        }
+        var draft: SaleDocument = .init(terms)
+        draft.series = try await client.projects(reservation.projects).values.flatMap(\.series).map(
+            \.id
+        ).sorted().map { "DREC\($0)" }.joined(separator: ", ")
+        return draft
     }
 
     /// The end of the last day, which keeps clear of the ledger's bounds of 7 and 60 days.
@@ -126,30 +144,21 @@ extension Business {
         return try await documents.open(page.items).compactMap(Invoice.init)
     }
 
-    static func serialFields(_ lines: [[DRECRange]]) -> [String: String] {
-        // The escrow on the ledger names those of a single line.
-        guard lines.count > 1 else { return [:] }
-        return Dictionary(
-            uniqueKeysWithValues: lines.enumerated().map {
-                ("serials.\($0)", $1.map(\.description).joined(separator: " "))
-            })
-    }
-
     func uploadInvoice(
-        _ terms: SaleTerms, _ more: [String: String], due: Timestamp,
+        _ draft: SaleDocument, due: Timestamp,
         as type: MessageType = .invoice, in deal: Deal, _ input: inout RequestReader,
         _ files: [DocumentFile]
     ) async throws -> AnyAction {
-        var fields: [String: String] = terms.withoutDevices.fields.merging(more) { $1 }
-        fields["number"] = try await unusedNumber(&input)
-        fields["address"] = input.words(.address, isRequired: true)
-        fields["bank"] = input.words(.bank, isRequired: true)
-        fields["taxRate"] = "\(input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0)"
-        if input.text(.taxNote) != nil { fields["taxNote"] = input.words(.taxNote, limit: 500) }
-        fields["due"] = due.description
-        fields["billing"] = deal.request.fields["billing"]
-        fields["order"] = deal.request.fields["order"]
-        return try await upload(type, fields, about: deal.request, in: deal, &input, files: files)
+        var invoice: SaleDocument = draft
+        invoice.number = try await unusedNumber(&input)
+        invoice.address = input.words(.address, isRequired: true)
+        invoice.bank = input.words(.bank, isRequired: true)
+        invoice.taxRate = input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0
+        invoice.taxNote = input.words(.taxNote, limit: 500)
+        invoice.due = due
+        invoice.billing = deal.request.sale.billing
+        invoice.order = deal.request.sale.order
+        return try await upload(type, invoice, about: deal.request, in: deal, &input, files: files)
     }
 
     func invoice(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
@@ -161,7 +170,7 @@ extension Business {
         if let doubt = try await doubt(about: deal, refusing: faults) {
             throw ClientFailure.refused(doubt)
         }
-        guard let terms = draft(for: deal, try await deliveries(of: deal)) else {
+        guard let draft = try await draft(for: deal, deliveries(of: deal)) else {
             throw ClientFailure.refused(Phrase("There is nothing to invoice now."))
         }
         var due: Timestamp = dueDate(&input)
@@ -171,20 +180,10 @@ extension Business {
             due = payBy
         }
         let invoice: AnyAction = try await uploadInvoice(
-            terms, certificateFields(of: deal), due: due, in: deal, &input, files)
-        return Outcome(number: try await submit(invoice), message: Phrase("The invoice is sent."))
-    }
-
-    /// The serials of the invoice that is replaced, or the series of a forward sale.
-    private func certificateFields(of deal: Deal) async throws -> [String: String] {
-        guard let entry = deal.terms?.reservation else {
-            return deal.invoices.last?.document.fields.filter { $0.key.hasPrefix("serials.") }
-                ?? [:]
-        }
-        let projects: [PoolID] = try await client.get(.reservation(entry)).projects
-        let series: [SeriesID] = try await client.projects(projects).values.flatMap(\.series).map(
-            \.id)
-        return ["series": series.sorted().map { "DREC\($0)" }.joined(separator: ", ")]
+            draft, due: due, in: deal, &input, files)
+        return Outcome(
+            number: try await submit(numbered: invoice, &input),
+            message: Phrase("The invoice is sent."))
     }
 
     private func deposit(_ deal: Deal, _ input: inout RequestReader, _ files: [DocumentFile])
@@ -208,10 +207,12 @@ extension Business {
             .deposit, upTo: limit,
             else: Phrase("Only {amount} of the order is not paid yet.", ["amount": limit]))
         let due: Timestamp = dueDate(&input)
+        var draft: SaleDocument = .init(terms.withoutDevices)
+        draft.amount = amount.minor
         let request: AnyAction = try await uploadInvoice(
-            terms, ["amount": "\(amount.minor)"], due: due, as: .deposit, in: deal, &input, files)
+            draft, due: due, as: .deposit, in: deal, &input, files)
         return Outcome(
-            number: try await submit(request),
+            number: try await submit(numbered: request, &input),
             message: Phrase("The request for a deposit of {amount} is sent.", ["amount": amount]))
     }
 
@@ -223,129 +224,4 @@ extension Business {
         else { return [] }
         return opening.ranges.sorted()
     }
-
-    /// Why the D-RECs of the sale can be neither invoiced nor delivered now; nil if they can.
-    private func doubt(about deal: Deal, refusing verdicts: Set<Standing.Verdict> = [.doubted])
-        async throws -> Phrase?
-    {
-        guard deal.stage != .cancelled else { return nil }
-        do {
-            try await client.requireUsable(ranges(of: deal), refusing: verdicts)
-            return nil
-        } catch ClientFailure.refused(let reason) {
-            return reason.phrase
-        }
-    }
-
-    /// Reasons not to pay. The ledger cannot read the request, so it cannot check these.
-    package func warnings(about deal: Deal, seller: V1.Account?, _ deliveries: [V1.Delivery])
-        async throws -> SaleWarnings
-    {
-        var warnings: SaleWarnings = try await certificateWarnings(about: deal)
-        guard let terms = deal.terms else { return warnings }
-        let owed: UInt64 =
-            deal.sale.map { $0.kilowattHours * WattHours.perDREC }
-            ?? deliveries.reduce(0) { $0 + $1.wattHours }
-        let differs: Bool = deal.validInvoices.contains {
-            let stated: SaleTerms =
-                deal.isForward ? $0.terms.with(kilowattHours: [terms.kilowattHours]) : $0.terms
-            return stated.withoutDevices != terms.withoutDevices
-        }
-        if differs || deal.account.hasForeignInvoice || deal.invoicedWattHours > owed {
-            warnings.sentences.append(
-                Phrase("The invoices do not match the agreed terms and the energy."))
-        }
-        if account == deal.buyer, let invoice = deal.account.payable.last {
-            warnings.sentences += try await paymentWarnings(invoice, seller)
-        }
-        return warnings
-    }
-
-    private func certificateWarnings(about deal: Deal) async throws -> SaleWarnings {
-        guard let sale = deal.sale else { return SaleWarnings() }
-        guard sale.status.isOpen else { return try await warnings(aboutDelivered: deal) }
-        let parts: [Standing.Part] = try await client.standing(of: sale.ranges)
-        let recalls: [V1.Recall] = try await client.recalls(of: parts)
-        if !parts.faults.isEmpty,
-            let doubt = try await doubt(about: deal, refusing: [.frozen, .doubted])
-        {
-            if sale.status == .paid, parts.contains(where: \.isRecalled),
-                recalls.allSatisfy({ $0.producer == deal.seller }), try await client.hasRules10()
-            {
-                let advice = Phrase(
-                    "The sale is paid, so the seller must deliver it and then replace these.")
-                return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])])
-            }
-            let advice: Phrase = Phrase(
-                "The sale cannot be delivered now. The buyer should not pay, and may cancel it.")
-            return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])], stopsSale: true)
-        }
-        if let open = recalls.first {
-            return SaleWarnings(sentences: [
-                Phrase(
-                    """
-                    A reviewer holds energy of this sale to be false. Await the end of recall \
-                    {number}.
-                    """,
-                    ["number": open.entry.urlText])
-            ])
-        }
-        guard let terms = deal.terms else { return SaleWarnings() }
-        let found: Allocation = try await allocate(terms, of: deal.seller, in: sale.entry)
-        guard found.shortage != nil else { return SaleWarnings() }
-        let shortage: Phrase = Phrase(
-            """
-            Only {matching} of the {wanted} kWh that were requested are confirmed in escrow. A \
-            device may be suspended, or the project page may have changed.
-            """, ["matching": found.ranges.kilowattHours, "wanted": terms.kilowattHours])
-        return SaleWarnings(sentences: [shortage])
-    }
-
-    /// Recalled D-RECs stop no payment, since their producer must replace them.
-    private func warnings(aboutDelivered deal: Deal) async throws -> SaleWarnings {
-        guard let fault = try await doubt(about: deal, refusing: [.frozen, .doubted]) else {
-            return SaleWarnings()
-        }
-        guard let doubt = try await doubt(about: deal) else {
-            return SaleWarnings(sentences: [fault])
-        }
-        let isUnsettled: Bool = deal.validInvoices.isEmpty || !deal.account.payable.isEmpty
-        return SaleWarnings(sentences: [doubt], stopsSale: isUnsettled)
-    }
-
-    private func paymentWarnings(_ invoice: Invoice, _ seller: V1.Account?) async throws -> [Phrase]
-    {
-        let header: V1.DocumentHeader = invoice.document.header
-        let since: UInt64 = now.rawValue - Self.takeoverWarningSeconds
-        var warnings: [Phrase] = []
-        // Compared with more than the last one, or a second invoice would hide the change.
-        let earlier: [Invoice] = try await recentInvoices(of: header.author).filter {
-            $0.document.header.number < header.number
-        }
-        let recent: Int = earlier.count { $0.document.header.time.rawValue >= since }
-        if earlier.prefix(recent + 1).contains(where: { $0.bank != invoice.bank }) {
-            warnings.append(
-                Phrase("The bank details have changed. Confirm them by phone before you pay."))
-        }
-        if let time = seller?.recovery?.takenOver, time.rawValue >= since {
-            warnings.append(
-                Phrase(
-                    """
-                    The seller’s account was taken over with its recovery sheet on {day}. Call \
-                    the seller before you pay.
-                    """,
-                    ["day": CivilDay(time)]))
-        }
-        if seller?.status == .suspended {
-            warnings.append(Phrase("The seller is suspended. Only the initiative can deliver now."))
-        }
-        return warnings
-    }
-}
-
-/// The reasons to be careful with a sale.
-package struct SaleWarnings: Sendable {
-    package var sentences: [Phrase] = []
-    /// Whether doubted D-RECs keep the sale from being invoiced, paid or delivered.
-    package var stopsSale: Bool = false
 }

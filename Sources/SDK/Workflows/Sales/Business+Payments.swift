@@ -31,22 +31,6 @@ extension Business {
         return name.flatMap { Zone($0) }?.offset(at: Int(clamping: now.rawValue)) ?? 0
     }
 
-    /// Invoices, requests for deposits and credit notes share one set of numbers.
-    func unusedNumber(_ input: inout RequestReader) async throws -> String {
-        let number: String = input.words(.invoiceNumber, limit: Self.numberLength, isRequired: true)
-        guard input.invalid.problems[.invoiceNumber] == nil else { return number }
-        let sent: [OpenedDocument] = try await documents.open(
-            client.all(.documents(author: account, kind: .message)))
-        if let other = sent.first(where: {
-            $0.fields["number"]?.lowercased() == number.lowercased()
-        }) {
-            input.invalid.problems[.invoiceNumber] = Phrase(
-                "An invoice or a credit note of sale {number} has this number.",
-                ["number": "\(other.header.thread.rawValue)"])
-        }
-        return number
-    }
-
     /// - Parameter usual: the invoice if the request names none.
     private func named(among invoices: [Invoice], or usual: Invoice?, _ input: inout RequestReader)
         throws -> Invoice
@@ -65,18 +49,20 @@ extension Business {
         try requireOwnDocuments(in: deal)
         let candidates: [Invoice] = deal.invoices.filter { !$0.isCredited }
         let invoice: Invoice = try named(among: candidates, or: candidates.last, &input)
-        var fields: [String: String] = ["number": try await unusedNumber(&input)]
+        var message: SaleDocument = .init()
+        message.number = try await unusedNumber(&input)
         var amount: Money = invoice.creditable
         if input.text(.amount) != nil {
             try await requireNoExcess(in: deal)
             amount = try input.amount(
                 .amount, upTo: amount,
                 else: Phrase("Only {amount} of this invoice can be credited.", ["amount": amount]))
-            fields["amount"] = "\(amount.minor)"
+            message.amount = amount.minor
         }
+        let note: AnyAction = try await upload(
+            .credit, message, about: invoice.document, in: deal, &input, files: files)
         return Outcome(
-            number: try await submit(
-                upload(.credit, fields, about: invoice.document, in: deal, &input, files: files)),
+            number: try await submit(numbered: note, &input),
             message: Phrase("The credit note for {amount} is sent.", ["amount": amount]))
     }
 
@@ -99,13 +85,14 @@ extension Business {
         try requireOwnDocuments(in: deal)
         let books: SaleAccount = deal.account
         let stated: Money? = input.money(.amount, in: books.currency)
-        var fields: [String: String] = ["day": bankDay(in: deal, &input)].compactMapValues(\.self)
+        var message: SaleDocument = .init()
+        message.bankDay = bankDay(in: deal, &input)
         try input.invalid.check()
         var binds: Bool = false
         if deal.stage == .unpaid {
             binds = try await client.rulesInForce() >= Self.bindingReceiptRules
         }
-        if binds, let last = books.entries.last, let sent = last.document, sent.bindsSeller,
+        if binds, let last = books.entries.last, let sent = last.document, sent.sale.bindsSeller,
             stated == last.total || stated == nil && books.payable.isEmpty
         {
             try await bind(deal)
@@ -114,10 +101,10 @@ extension Business {
         let invoice: Invoice = try paidInvoice(in: deal, stated, &input)
         let amount: Money = stated ?? invoice.balance
         let type: MessageType = amount == invoice.balance ? .receipt : .payment
-        if type == .payment { fields["amount"] = "\(amount.minor)" }
-        if binds { fields["binds"] = "yes" }
+        if type == .payment { message.amount = amount.minor }
+        message.bindsSeller = binds
         let number: LogIndex = try await submit(
-            upload(type, fields, about: invoice.document, in: deal, &input))
+            upload(type, message, about: invoice.document, in: deal, &input))
         if binds { try await bind(deal) }
         return Outcome(number: number, message: Self.recorded(amount))
     }
@@ -164,20 +151,21 @@ extension Business {
         let deal: Deal = try await deal(&input, as: \.seller)
         try requireOwnDocuments(in: deal)
         let held: Money = deal.account.held
-        var fields: [String: String] = ["day": bankDay(in: deal, &input)].compactMapValues(\.self)
+        var message: SaleDocument = .init()
+        message.bankDay = bankDay(in: deal, &input)
         var amount: Money = deal.account.surplus
         if input.text(.amount) != nil || amount.minor == 0 {
             amount = try input.amount(
                 .amount, upTo: held,
                 else: Phrase("Only {amount} was received and not refunded.", ["amount": held]))
         }
-        fields["amount"] = "\(amount.minor)"
+        message.amount = amount.minor
         return Outcome(
-            number: try await submit(upload(.refund, fields, in: deal, &input)),
+            number: try await submit(upload(.refund, message, in: deal, &input)),
             message: Phrase("The refund of {amount} is recorded.", ["amount": amount]))
     }
 
-    private func bankDay(in deal: Deal, _ input: inout RequestReader) -> String? {
+    private func bankDay(in deal: Deal, _ input: inout RequestReader) -> CivilDay? {
         guard input.text(.day) != nil, let time = input.day(.day) else { return nil }
         let first: CivilDay = deal.day(at: deal.thread.first.header.time)
         let last: CivilDay = max(CivilDay(now), deal.day(at: now))
@@ -185,11 +173,6 @@ extension Business {
             input.invalid.problems[.day] = Phrase(
                 "Enter a day from {first} to {last}.", ["first": first, "last": last])
         }
-        return CivilDay(time).text
+        return CivilDay(time)
     }
-}
-
-extension OpenedDocument {
-    /// Whether the seller marked the sale as paid on the ledger with this receipt.
-    var bindsSeller: Bool { fields["binds"] == "yes" }
 }

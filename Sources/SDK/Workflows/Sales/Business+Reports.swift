@@ -1,6 +1,6 @@
 import Client
 package import LedgerSchema
-import Localization
+package import Localization
 package import Primitives
 import Wire
 
@@ -22,11 +22,20 @@ extension Business {
             deal.thread.documents.map {
                 withDecimals ? $0.jsonWithDecimals(in: deal.terms?.currency) : $0.json
             })
+        if let waiting = try await waiting(in: deal) {
+            report["waiting"] = .string(waiting.description)
+        }
         report["payment"] = deal.payment(at: now).map { .string($0.rawValue) } ?? .null
         report["invoices"] = .array(deal.invoices.map(\.json))
         report["deposits"] = .array(deal.account.deposits.map(\.json))
         report["entries"] = .array(deal.account.entries.map { CanonicalJSON(texts: $0.fields) })
         return report
+    }
+
+    /// The reasons why energy of a forward sale is not delivered yet; nil if there are none.
+    package func waiting(in deal: Deal) async throws -> Phrase? {
+        guard deal.stage == .agreed, let entry = deal.terms?.reservation else { return nil }
+        return try await client.find(.waiting(for: entry, of: deal.seller))?.explanation
     }
 
     /// The response to a step: its number, its sale, and its prices as they were read.
@@ -46,6 +55,10 @@ extension Business {
             }
             result.prices = SaleTerms(fields)?.prices ?? [asked].compactMap(\.self)
         }
+        if procedure == .openFacility {
+            result.pool = try? await client.get(.entry(number)).events.first(
+                V1.ProjectCreated.self)?.project
+        }
         return result
     }
 }
@@ -56,9 +69,11 @@ package struct StepResult: Sendable {
     package let number: LogIndex
     package fileprivate(set) var sale: LogIndex?
     fileprivate var prices: [Money] = []
+    fileprivate var pool: PoolID?
 
     package var json: CanonicalJSON {
         var members: [String: CanonicalJSON] = ["number": .unsigned(number.rawValue)]
+        members["pool"] = pool.map { .string("\($0)") }
         members["sale"] = sale.map { .unsigned($0.rawValue) }
         if !prices.isEmpty { members["prices"] = .array(prices.map { .string($0.description) }) }
         return .object(members)

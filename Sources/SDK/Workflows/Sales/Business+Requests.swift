@@ -23,17 +23,32 @@ extension Business {
         let billing: String = input.words(.billing, isRequired: true)
         let note: String = input.words(.note)
         let order: String = input.words(.orderNumber, limit: Self.numberLength)
-        var purchase: Purchase = try await purchase(&input)
-        if purchase.period != nil {
-            purchase.terms.reservation = try await reserve(purchase)
-        } else {
-            let found: Allocation = try await allocate(purchase.terms, of: purchase.seller)
+        let declaration: ProtoDeclare = input.declaration()
+        var purchases: [Purchase] = [try await purchase(&input)]
+        if purchases[0].period == nil {
+            let found: Allocation = try await allocate(purchases[0].terms, of: purchases[0].seller)
             if let obstacle = found.obstacle { throw InvalidRequest([.kilowattHours: obstacle]) }
-            purchase.terms = found.terms
+            purchases[0].terms = found.terms
+        } else if purchases[0].terms.hasIRECs {
+            purchases = try await split(purchases[0])
         }
-        return Outcome(
-            number: try await send(purchase, billing: billing, note: note, order: order),
-            message: Phrase(sentences: [Phrase("The request is sent."), purchase.terms.sentence]))
+        try await declareIfNew(declaration)
+        var numbers: [LogIndex] = []
+        for var purchase in purchases {
+            if purchase.period != nil { purchase.terms.reservation = try await reserve(purchase) }
+            numbers.append(try await send(purchase, billing: billing, note: note, order: order))
+        }
+        var news: [Phrase] = [Phrase("The request is sent.")] + purchases.map(\.terms.sentence)
+        if numbers.count > 1 {
+            news.append(
+                Phrase(
+                    "Each facility and year has a sale of its own: {numbers}.",
+                    ["numbers": PhraseValue.list(numbers.map { .text($0.urlText) })]))
+        }
+        if purchases[0].period != nil, purchases[0].terms.hasIRECs {
+            news.append(Phrase("Request each MWh’s I-REC within 30 days after its month."))
+        }
+        return Outcome(number: numbers[0], message: Phrase(sentences: news))
     }
 
     /// Checks one line of a purchase against its page.
@@ -48,6 +63,8 @@ extension Business {
             page: input.number(.page), origin: input.origins())
         line.wattHours =
             (input.decimal(.kilowattHours, in: SaleTerms.kilowattHours) ?? 0) * WattHours.perDREC
+        line.hasIRECs = input.flag(.irec) ?? false
+        if let problem = line.fractionProblem { input.invalid.problems[.kilowattHours] = problem }
         let period: Period? = period(&input)
         var page: V1.Listing?
         if let number = line.page {
@@ -60,7 +77,11 @@ extension Business {
         }
         let asking: Currency? = page.flatMap { Currency($0.currency) }
         let currency: Currency = input.currency() ?? asking ?? .dollar
-        line.price = input.price(in: currency) ?? (currency == asking ? page?.price : nil)
+        if let page, currency == asking {
+            line.price = line.hasIRECs ? page.irecPrice ?? page.price : page.price
+            if line.hasIRECs, period != nil { line.plainPrice = page.price }
+        }
+        if let own = input.price(in: currency) { line.price = own }
         try input.invalid.check()
         if let page { input.invalid.problems = Self.fit(&line, to: page, isForward: period != nil) }
         let name: Recipient =
@@ -87,8 +108,15 @@ extension Business {
         var actual: OriginFilter = OriginFilter()
         (actual.countries, actual.kinds) = (Set(page.countries), Set(page.kinds))
         actual.offTakers = Set(page.offTakers)
-        guard let common = line.origin.narrowing(actual),
-            isForward ? page.forward : page.availableKilowattHours > 0
+        let stock: UInt64 =
+            line.hasIRECs ? page.irecKilowattHours ?? 0 : page.availableKilowattHours
+        if line.hasIRECs, isForward ? page.forwardIrecs != true : stock == 0 {
+            return [.irec: Phrase("This project has no such I-RECs now. Ask without them.")]
+        }
+        if !isForward, stock == 0, page.irecKilowattHours != nil {
+            return [.irec: Phrase("This project has only I-RECs now. Ask for those.")]
+        }
+        guard let common = line.origin.narrowing(actual), isForward ? page.forward : stock > 0
         else { return [.page: Phrase("This project does not offer such energy now.")] }
         if isForward, let grade = common.minGrade,
             grade > (page.reviewed == true ? .reviewed : .declared)
@@ -103,7 +131,7 @@ extension Business {
         if isForward { line.origin.vintages = [] }
         // The rest of a project can always be bought.
         let least: UInt64 = min(
-            page.minimumKilowattHours, isForward ? .max : page.availableKilowattHours)
+            page.minimumKilowattHours, isForward ? .max : stock)
         guard line.kilowattHours < least else { return [:] }
         return [.kilowattHours: Phrase("The minimum order is {amount} kWh.", ["amount": least])]
     }
@@ -112,6 +140,9 @@ extension Business {
     ///
     /// - Throws: ``InvalidRequest`` if the seller has too little.
     package func split(_ purchase: Purchase) async throws -> [Purchase] {
+        if let period = purchase.period, purchase.terms.hasIRECs {
+            return try await byFacilityAndYear(purchase, in: period)
+        }
         guard purchase.period == nil else {
             _ = try await reservation(for: purchase)
             return [purchase]
@@ -121,43 +152,14 @@ extension Business {
         return found.sales.map { Purchase(seller: purchase.seller, terms: $0, period: nil) }
     }
 
-    private func reservation(for purchase: Purchase) async throws -> ReservationPreview {
-        guard let period = purchase.period, let line = purchase.terms.lines.first else {
-            throw InvalidRequest([.firstDay: Phrase("Please fill this in.")])
-        }
-        var criteria: DeviceCriteria = DeviceCriteria()
-        (criteria.owner, criteria.page, criteria.origins) = (
-            purchase.seller, line.page, line.origin
-        )
-        // A reservation takes devices, and their energy gets its grade when it is issued.
-        criteria.origins.minGrade = nil
-        var request: ReservationRequest = ReservationRequest(.matching(criteria), period: period)
-        request.kilowattHours = line.kilowattHours
-        let preview: ReservationPreview = try await Trading(account, client).preview(request)
-        if let expected = preview.expectedKilowattHours, expected < line.kilowattHours {
-            throw InvalidRequest([
-                .kilowattHours: Phrase(
-                    """
-                    Only about {amount} kWh are still expected in this period. Energy that is \
-                    already issued can be bought now instead.
-                    """, ["amount": expected])
-            ])
-        }
-        return preview
-    }
-
-    /// The first step of a forward purchase. It binds nobody until the seller commits devices.
-    package func reserve(_ purchase: Purchase) async throws -> LogIndex {
-        try await submit(reservation(for: purchase).action)
-    }
-
     package func send(_ purchase: Purchase, billing: String, note: String, order: String)
         async throws -> LogIndex
     {
-        var fields: [String: String] = purchase.terms.fields
-        (fields["billing"], fields["note"]) = (billing, note)
-        if !order.isEmpty { fields["order"] = order }
-        return try await submit(upload(.request, fields, to: [purchase.seller]))
+        var request: SaleDocument = .init(purchase.terms)
+        request.billing = billing
+        request.note = note
+        request.order = order
+        return try await submit(upload(.request, request.fields, to: [purchase.seller]))
     }
 
     /// Withdraws the old request first, so that the seller can never accept both.
@@ -167,11 +169,11 @@ extension Business {
         try requireNamed(answer, in: deal, isOnly: deal.counterOffers.count == 1, &input)
         let order: String = input.words(.orderNumber, limit: Self.numberLength)
         try input.invalid.check()
-        var fields: [String: String] = offer.fields
-        fields["billing"] = deal.request.fields["billing"]
-        fields["order"] = order.isEmpty ? deal.request.fields["order"] : order
+        var agreed: SaleDocument = .init(offer)
+        agreed.billing = deal.request.sale.billing
+        agreed.order = order.isEmpty ? deal.request.sale.order : order
         let request: AnyAction = try await upload(
-            .request, fields, to: [deal.seller], in: deal.thread.number)
+            .request, agreed.fields, to: [deal.seller], in: deal.thread.number)
         if !deal.request.header.withdrawn { try await withdraw(deal.request.header) }
         return Outcome(
             number: try await submit(request),
@@ -181,6 +183,6 @@ extension Business {
     /// The billing details of the account's latest request.
     package func lastBilling() async throws -> String {
         let page = try await client.page(.documents(author: account, kind: .request), limit: 1)
-        return try await documents.open(page.items).first?.fields["billing"] ?? ""
+        return try await documents.open(page.items).first?.sale.billing ?? ""
     }
 }

@@ -51,19 +51,21 @@ extension Business {
 
     /// Uploads a message to the other party.
     func upload(
-        _ type: MessageType, _ fields: [String: String] = [:], about subject: OpenedDocument? = nil,
+        _ type: MessageType, _ contents: SaleDocument = SaleDocument(),
+        about subject: OpenedDocument? = nil,
         in deal: Deal, _ input: inout RequestReader, files: [DocumentFile] = []
     ) async throws -> AnyAction {
-        var fields: [String: String] = fields
-        fields["type"] = type.rawValue
-        fields["refers"] = subject.map { "\($0.header.number.rawValue)" }
-        fields["note"] = input.words(.note, isRequired: type == .note)
+        var message: SaleDocument = contents
+        message.type = type
+        message.refers = subject?.header.number
+        message.note = input.words(.note, isRequired: type == .note)
         try input.invalid.check()
-        if type.isDated { fields["utcOffset"] = "\(try await utcOffset())" }
-        if deal.stage == .paid { fields["marked"] = "yes" }
-        if deal.sale?.closed != nil { fields["closed"] = "yes" }
+        if type.isDated { message.utcOffset = try await utcOffset() }
+        message.sawPaid = deal.stage == .paid
+        message.sawClosed = deal.sale?.closed != nil
         return try await upload(
-            .message, fields, files: files, to: [deal.buyer, deal.seller], in: deal.thread.number)
+            .message, message.fields, files: files, to: [deal.buyer, deal.seller],
+            in: deal.thread.number)
     }
 
     func message(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
@@ -92,6 +94,9 @@ extension Business {
                 input.decimal(.kilowattHours, part: amounts[index], in: bounds) ?? counts[index]
         }
         terms = terms.with(kilowattHours: counts)
+        if let problem = terms.lines.compactMap(\.fractionProblem).first {
+            input.invalid.problems[.kilowattHours] = problem
+        }
         try input.invalid.check()
         guard terms.total != nil else { throw InvalidRequest([.price: Phrase("Enter a number.")]) }
         guard !terms.lines.isEmpty else {
@@ -101,7 +106,7 @@ extension Business {
             input.invalid.problems[.kilowattHours] = try await allocate(terms, of: account).obstacle
         }
         let offer: AnyAction = try await upload(
-            .counter, terms.withoutDevices.fields, about: deal.request, in: deal, &input)
+            .counter, SaleDocument(terms.withoutDevices), about: deal.request, in: deal, &input)
         return Outcome(
             number: try await submit(offer),
             message: Phrase(sentences: [Phrase("The counter-offer is sent."), terms.sentence]))
@@ -121,29 +126,49 @@ extension Business {
         }
         try await requireNoDebt()
         if deal.isForward { return try await acceptForward(deal, state, &input) }
-        let found: Allocation = try await allocate(terms, of: account)
-        if let obstacle = found.obstacle {
-            let advice: Phrase = Phrase(
-                "Offer {amount} kWh in a counter-offer.", ["amount": found.possible.reduce(0, +)])
-            throw ClientFailure.refused(
-                Phrase(sentences: [obstacle] + (found.ranges.isEmpty ? [] : [advice])))
-        }
+
+        let found: Allocation = try await allocateForEscrow(terms)
         let due: Timestamp = dueDate(&input)
+        var draft: SaleDocument = .init(terms.withoutDevices)
+        if found.lines.count > 1 { draft.serials = found.lines }
+        if terms.hasIRECs { draft.irecs = try await IRECNumbers(of: found.ranges, client).text }
         // Uploaded first, so that an invalid invoice or a full quota locks nothing.
-        let invoice: AnyAction = try await uploadInvoice(
-            terms, Self.serialFields(found.lines), due: due, in: deal, &input, files)
+        let invoice: AnyAction = try await uploadInvoice(draft, due: due, in: deal, &input, files)
         var sale: ProtoOpenSale = ProtoOpenSale()
         (sale.request, sale.buyer) = (deal.request.header.number.rawValue, deal.buyer.rawValue)
         (sale.ranges, sale.payBy) = (found.ranges.map { ProtoRange($0) }, due.rawValue)
         let entry: LogIndex = try await submit(.openSale(sale))
-        try await submit(invoice)
+        do { try await submit(numbered: invoice, &input) } catch let invalid as InvalidRequest {
+            // A colleague has used the number since the first check.
+            let next = Phrase(
+                "The certificates are in escrow. Send the invoice with another number.")
+            throw ClientFailure.refused(
+                Phrase(sentences: Array(invalid.problems.values) + [next]),
+                advice: "Use drec sale invoice \(deal.thread.number.urlText).")
+        }
         var news: [Phrase] = [Phrase("The certificates are in escrow, and the invoice is sent.")]
+        news += found.warnings
         if deal.stage == .countered {
             news += [
                 Phrase("The buyer’s terms apply, and not your counter-offer."), terms.sentence,
             ]
         }
         return Outcome(number: entry, message: Phrase(sentences: news))
+    }
+
+    private func allocateForEscrow(_ terms: SaleTerms) async throws -> Allocation {
+        let found: Allocation = try await allocate(terms, of: account)
+        if let obstacle = found.obstacle {
+            let advice = Phrase(
+                "Offer {amount} kWh in a counter-offer.", ["amount": found.possible.reduce(0, +)])
+            throw ClientFailure.refused(
+                Phrase(sentences: [obstacle] + (found.ranges.isEmpty ? [] : [advice])))
+        }
+        if let missing = found.missingIRECs {
+            throw ClientFailure.refused(
+                missing, advice: "drec registry due --owner \(account) shows the next step.")
+        }
+        return found
     }
 
     /// The ledger refuses the sale too, but only after the buyer would have had its acceptance.

@@ -29,7 +29,7 @@ extension Deal {
 
     /// Whether the ledger's "paid" came with a receipt.
     package var isMarkedPaidBySeller: Bool {
-        thread.documents.contains { $0.header.author == seller && $0.bindsSeller }
+        thread.documents.contains { $0.header.author == seller && $0.sale.bindsSeller }
     }
 
     private func closing(_ sale: V1.Sale, at time: Timestamp) -> SaleEvent {
@@ -50,7 +50,7 @@ extension Deal {
             document: document)
         switch event.kind {
         case .requested, .countered, .agreed, .invoiced:
-            event.details = [SaleTerms(document.fields)?.sentence].compactMap(\.self)
+            event.details = [document.sale.terms?.sentence].compactMap(\.self)
         case .accepted: event.details = [terms?.sentence].compactMap(\.self)
         default: break
         }

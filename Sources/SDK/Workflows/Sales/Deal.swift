@@ -20,11 +20,11 @@ package enum MessageType: String, Sendable {
 
 extension OpenedDocument {
     package var type: MessageType? {
-        header.kind == .message ? fields["type"].flatMap(MessageType.init) : nil
+        header.kind == .message ? sale.type : nil
     }
 
     /// The request or the invoice that a message is about.
-    package var refers: LogIndex? { fields["refers"].flatMap { LogIndex(argument: $0) } }
+    package var refers: LogIndex? { sale.refers }
 }
 
 /// A sale from its request on, derived from its documents and the ledger.
@@ -78,7 +78,7 @@ package struct Deal: Sendable {
             $0.refers == request.header.number && ($0.type == .counter || $0.type == .declined)
         }
         (self.thread, self.seller, self.sale) = (thread, seller, sale)
-        (self.request, self.answer, terms) = (request, answer, SaleTerms(request.fields))
+        (self.request, self.answer, terms) = (request, answer, request.sale.terms)
         // The request may be unavailable while an invoice is not.
         let priced: SaleTerms? = terms ?? own.lazy.compactMap { Invoice($0) }.first?.terms
         account = SaleAccount(own, sale: sale, currency: priced?.currency ?? .dollar)
@@ -107,7 +107,7 @@ package struct Deal: Sendable {
     /// Agreeing withdraws the old request first, so the offer outlasts a withdrawal.
     package var counterOffer: SaleTerms? {
         guard stage == .countered || stage == .withdrawn, answer?.type == .counter,
-            let offer = answer.flatMap({ SaleTerms($0.fields) }),
+            let offer = answer.flatMap({ $0.sale.terms }),
             offer.reservation == terms?.reservation
         else { return nil }
         return offer.keepingDevices(of: terms)
@@ -118,8 +118,8 @@ package struct Deal: Sendable {
         let offer: OpenedDocument? = counterOffers.last {
             $0.header.number < document.header.number
         }
-        guard let offered = offer.flatMap({ SaleTerms($0.fields) }) else { return false }
-        return SaleTerms(document.fields)?.withoutDevices == offered.withoutDevices
+        guard let offered = offer.flatMap({ $0.sale.terms }) else { return false }
+        return document.sale.terms?.withoutDevices == offered.withoutDevices
     }
 
     var counterOffers: [OpenedDocument] {
@@ -162,6 +162,7 @@ package struct Deal: Sendable {
             "currency": shown.map { .string($0.currency.code) } ?? .null,
             "total": shown?.total.map { .string($0.decimal) } ?? .null,
             "balance": .string(account.balance.decimal),
+            "irec": .boolean(shown?.hasIRECs == true),
             "complete": .boolean(thread.isComplete),
         ]
     }

@@ -32,14 +32,14 @@ package struct Invoice: Sendable {
     var paid: Int128 = 0
 
     package init?(_ document: OpenedDocument) {
-        let fields: [String: String] = document.fields
+        let stated: SaleDocument = document.sale
         guard document.type == .invoice || document.type == .deposit,
-            let terms = SaleTerms(fields), let cost = terms.total,
-            let rate = UInt64(decimal: fields["taxRate"] ?? "0"), Self.taxRates.contains(rate),
-            let due = Moment(argument: fields["due"] ?? "")?.timestamp
+            let terms = stated.terms, let cost = terms.total,
+            let rate = stated.taxRate, Self.taxRates.contains(rate),
+            let due = stated.due
         else { return nil }
         if document.type == .deposit {
-            guard let amount = document.amount else { return nil }
+            guard let amount = document.sale.amount else { return nil }
             total = Money(amount, cost.currency)
             net = Money(amount.scaled(by: 10_000, over: 10_000 + Int128(rate)), cost.currency)
         } else {
@@ -57,8 +57,8 @@ package struct Invoice: Sendable {
         Money(net.minor + net.minor.scaled(by: Int128(taxRate), over: 10_000), net.currency)
     }
 
-    package var number: String { document.fields["number"] ?? "" }
-    package var bank: String { document.fields["bank"] ?? "" }
+    package var number: String { document.sale.number ?? "" }
+    package var bank: String { document.sale.bank ?? "" }
     package var isDeposit: Bool { document.type == .deposit }
     package var tax: Money { Money(total.minor - net.minor, net.currency) }
     /// The buyer's money that counts towards it.
@@ -92,11 +92,7 @@ package struct Invoice: Sendable {
     /// The D-RECs of each line; nil unless the invoice names exactly those of the escrow.
     package func serials(in escrow: [DRECRange]) -> [[DRECRange]]? {
         guard terms.lines.count > 1 else { return [escrow] }
-        let named: [[DRECRange]] = terms.lines.indices.map { index in
-            (document.fields["serials.\(index)"] ?? "").split(separator: " ").compactMap {
-                DRECRange($0)
-            }
-        }
+        let named: [[DRECRange]] = document.sale.serials
         let isInside: Bool = named.joined().allSatisfy { range in
             escrow.contains { $0.intersection(range) == range }
         }

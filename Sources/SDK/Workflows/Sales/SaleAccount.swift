@@ -70,8 +70,8 @@ package struct SaleAccount: Sendable {
     // MARK: Steps
 
     private mutating func apply(_ document: OpenedDocument) {
-        utcOffset = document.utcOffset ?? utcOffset
-        if reportedPayment == nil, document.fields["marked"] == "yes", balance.minor > 0 {
+        utcOffset = document.sale.utcOffset ?? utcOffset
+        if reportedPayment == nil, document.sale.sawPaid, balance.minor > 0 {
             reportedPayment = balance.minor
         }
         let index: Int? = invoices.firstIndex { $0.document.header.number == document.refers }
@@ -114,7 +114,7 @@ package struct SaleAccount: Sendable {
         let invoice: Invoice = invoices[index]
         guard !invoice.isCredited else { return }
         let rest: Int128 = invoice.creditable.minor
-        let amount: Int128 = min(note.amount ?? rest, rest)
+        let amount: Int128 = min(note.sale.amount ?? rest, rest)
         let before: Int128 = invoice.total.minor - rest
         let net: Int128 = invoice.beforeTax(before + amount) - invoice.beforeTax(before)
         invoices[index].creditNotes.append(
@@ -156,16 +156,16 @@ package struct SaleAccount: Sendable {
         guard let subject = index.map({ invoices[$0] }) ?? deposit.map({ deposits[$0] }) else {
             return
         }
-        let amount: Int128 = document.amount ?? subject.balance.minor
+        let amount: Int128 = document.sale.amount ?? subject.balance.minor
         if let deposit { deposits[deposit].paid += min(amount, subject.balance.minor) }
-        if document.utcOffset != nil { recordsPayments = true }
+        if document.sale.utcOffset != nil { recordsPayments = true }
         book(
             deposit == nil ? .payment : .deposit, amount, on: document.bookingDay, about: subject,
             document)
     }
 
     private mutating func refund(_ document: OpenedDocument) {
-        guard let subject = latestRequest, let amount = document.amount else { return }
+        guard let subject = latestRequest, let amount = document.sale.amount else { return }
         book(.refund, -min(amount, held.minor), on: document.bookingDay, about: subject, document)
     }
 

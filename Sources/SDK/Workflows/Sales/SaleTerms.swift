@@ -16,6 +16,26 @@ package struct SaleTerms: Equatable, Sendable {
         package var wattHours: UInt64 = 0
         /// Minor units per MWh; nil if the buyer asks for a quote.
         package var price: UInt64?
+        package var hasIRECs: Bool = false
+        /// For future energy with I-RECs: the price of energy that does not become one.
+        package var plainPrice: UInt64?
+
+        /// The same energy without I-RECs, which never costs more.
+        package var plain: Line {
+            var line: Line = self
+            line.hasIRECs = false
+            line.plainPrice = nil
+            line.price = price.map { min($0, plainPrice ?? $0) }
+            return line
+        }
+
+        var fractionProblem: Phrase? {
+            let rest: UInt64 = kilowattHours % WattHours.drecsPerEAC
+            guard hasIRECs, rest > 0 else { return nil }
+            return Phrase(
+                "I-RECs come in whole MWh. Order {amount} kWh, or the rest without I-RECs.",
+                ["amount": kilowattHours - rest + WattHours.drecsPerEAC])
+        }
 
         package var kilowattHours: UInt64 { wattHours / WattHours.perDREC }
     }
@@ -25,10 +45,21 @@ package struct SaleTerms: Equatable, Sendable {
 
     package var currency: Currency
     package var lines: [Line]
-    /// Set for a forward sale, which has one line.
+    /// Set for a forward sale, which has one line. An invoice for I-RECs can add a plain one.
     package var reservation: LogIndex?
 
     package var kilowattHours: UInt64 { lines.reduce(0) { $0 + $1.kilowattHours } }
+
+    package var hasIRECs: Bool { lines.contains(where: \.hasIRECs) }
+
+    /// Whether an invoice keeps to these terms. That of a forward sale has its own quantities.
+    func permits(_ invoice: SaleTerms) -> Bool {
+        guard reservation != nil else { return invoice.withoutDevices == withoutDevices }
+        let agreed: Line = withoutDevices.lines[0]
+        return invoice.currency == currency && invoice.reservation == reservation
+            && invoice.withoutDevices.with(kilowattHours: invoice.lines.map { _ in kilowattHours })
+                .lines.allSatisfy([agreed, agreed.plain].contains)
+    }
 
     /// Before tax; nil while a line has no price.
     package var total: Money? {
@@ -51,6 +82,10 @@ package struct SaleTerms: Equatable, Sendable {
 
     /// The quantity, the prices and the total, as a sentence.
     package var sentence: Phrase {
+        hasIRECs ? Phrase(sentences: [amounts, Phrase("With I-RECs.")]) : amounts
+    }
+
+    private var amounts: Phrase {
         let amount: PhraseValue = .number(lines.reduce(0) { $0 + $1.wattHours }.thousandth)
         guard let total else {
             return Phrase("{amount} kWh, price on request.", ["amount": amount])
@@ -77,6 +112,8 @@ package struct SaleTerms: Equatable, Sendable {
             own["devices"] = line.devices?.text
             own["wattHours"] = "\(line.wattHours)"
             own["price"] = line.price.map { "\($0)" }
+            own["irec"] = line.hasIRECs ? "yes" : nil
+            own["plain.price"] = line.plainPrice.map { "\($0)" }
             for (name, value) in own { fields["line.\(index).\(name)"] = value }
         }
         return fields
@@ -104,8 +141,16 @@ extension SaleTerms {
                     name: fields[prefix + "name"] ?? "", origin: origin,
                     devices: fields[prefix + "devices"].flatMap { DeviceRanges($0) },
                     wattHours: wattHours,
-                    price: price > 0 ? price : nil))
+                    price: price > 0 ? price : nil, hasIRECs: fields[prefix + "irec"] == "yes",
+                    plainPrice: fields[prefix + "plain.price"].flatMap { UInt64(decimal: $0) }
+                        .flatMap { $0 > 0 ? $0 : nil }))
         }
-        guard !lines.isEmpty, reservation == nil || lines.count == 1 else { return nil }
+        let kinds: [Bool] = lines.map(\.hasIRECs)
+        // An escrow holds either I-RECs or plain D-RECs.
+        let fits: Bool =
+            reservation == nil
+            ? Set(kinds).count == 1
+            : kinds.count == 1 || fields["type"] == "invoice" && kinds == [true, false]
+        guard fits, lines.allSatisfy({ $0.fractionProblem == nil }) else { return nil }
     }
 }

@@ -24,6 +24,7 @@ export const MESSAGES = {
     53: ["assign_devices", "AssignDevices"], 54: ["replace_meter", "ReplaceMeter"],
     55: ["commit_document", "CommitDocument"], 56: ["review_document", "ReviewDocument"],
     57: ["replace_takeover_key", "ReplaceTakeoverKey"], 58: ["inspect", "Inspect"],
+    59: ["declare", "Declare"], 60: ["waive_allowance", "WaiveAllowance"],
     70: ["submit_reads", "SubmitReads"], 71: ["submit_evidence", "SubmitEvidence"],
     72: ["attest", "Attest"], 73: ["revoke_attestation", "RevokeAttestation"],
     74: ["issue", "Issue"], 75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"],
@@ -212,7 +213,7 @@ export const MESSAGES = {
   },
   OpenProject: {
     1: ["programme", "u64"], 2: ["region", "text"], 3: ["facility", "text"],
-    4: ["successor", "u64"],
+    4: ["successor", "u64"], 5: ["country", "text"], 6: ["attested", "bool"],
   },
   AssignDevices: {
     1: ["project", "u64"], 2: ["from", "u64"], 3: ["devices", "packed"],
@@ -223,7 +224,8 @@ export const MESSAGES = {
   },
   CommitDocument: {
     1: ["document", "u64"], 2: ["kind", "enum"], 3: ["commitment", "bytes"],
-    4: ["readers", "packed"], 5: ["thread", "u64"],
+    4: ["readers", "packed"], 5: ["thread", "u64"], 6: ["certificates", ["Range"]],
+    7: ["step", "enum"], 8: ["checkedBefore", "u64"],
   },
   ReviewDocument: {
     1: ["document", "u64"], 2: ["commitment", "bytes"], 3: ["account", "u64"],
@@ -238,6 +240,12 @@ export const MESSAGES = {
     1: ["step", "enum"], 2: ["inspection", "u64"], 3: ["commitment", "bytes"],
     4: ["document", "u64"], 5: ["deadline", "u64"], 6: ["findings", ["InspectionFinding"]],
     7: ["plan", "InspectionPlan"], 8: ["secret", "bytes"], 9: ["sample", "InspectionSample"],
+  },
+  Declare: {
+    1: ["ownAttributes", "enum"], 2: ["notTraded", "enum"], 3: ["tradeAccount", "text"],
+  },
+  WaiveAllowance: {
+
   },
   SubmitReads: {
     1: ["deferMint", "bool"], 2: ["replaces", ["ReplacedReads"]],
@@ -418,6 +426,9 @@ export const MESSAGES = {
   DeviceRange: {
     1: ["first", "u64"], 2: ["last", "u64"],
   },
+  Range: {
+    1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["first", "u64"], 4: ["last", "u64"],
+  },
   InspectionFinding: {
     1: ["device", "u64"], 2: ["outcome", "enum"], 3: ["supportedWattHours", "u64"],
     4: ["document", "u64"],
@@ -447,9 +458,6 @@ export const MESSAGES = {
   },
   PlacedRows: {
     1: ["entry", "u64"], 2: ["rows", "packed32"],
-  },
-  Range: {
-    1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["first", "u64"], 4: ["last", "u64"],
   },
   Quote: {
     1: ["currency", "text"], 2: ["micro", "u64"],

@@ -24,6 +24,7 @@ export const FORMATS = [
   { TransactionBody: [116, 117], Parameters: [], Event: [33, 34, 35, 36, 37] },
   { TransactionBody: [], Parameters: [], Event: [] },
   { TransactionBody: [99], Parameters: [], Event: [38, 40] },
+  { TransactionBody: [], Parameters: [], Event: [] },
 ];
 
 /** The fields that the sixth version added to other messages, by number. */

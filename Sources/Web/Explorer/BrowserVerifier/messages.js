@@ -150,7 +150,11 @@ export function versionOf({ action, body, receipt }) {
     if (event.energyPlaced?.issues.some((issue) => issue.reservation > 0n)) versions.push(3);
     if (event.lotsMoved !== null && isOfMarket(event.lotsMoved)) versions.push(4);
     // Escrow, delivery and cancellation.
-    if ([9, 10, 11].includes(event.lotsMoved?.action)) versions.push(7);
+    if ([9, 10, 11].includes(event.lotsMoved?.action)) {
+      const { consumed, created } = event.lotsMoved;
+      const isCertified = [...consumed, ...created].some(({ status }) => status === 3);
+      versions.push(isCertified ? 10 : 7);
+    }
     // Marks and replacements.
     if ([12, 13].includes(event.lotsMoved?.action)) versions.push(9);
   }

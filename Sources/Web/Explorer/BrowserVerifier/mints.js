@@ -47,7 +47,7 @@ export function gradeOf(replay) {
 
 /** A proof of energy is of the ninth version only if it has a field of that version. */
 export function needVersionOfGrades(replay) {
-  need(replay.version < 9 || [...replay.entries.values()].some((entry) => versionOf(entry) === 9)
+  need(replay.version !== 9 || [...replay.entries.values()].some((entry) => versionOf(entry) === 9)
     || replay.state.lots.some(({ recall }) => recall > 0n)
     || projectsOf(replay).some(({ grade }) => grade === "reviewed" || grade === "signed"),
   "an older version of the format can express all of this");

@@ -16,7 +16,7 @@ const ACTIONS_OF_LOTS = [
 /** The movements of an entry: one, or those that it made one after the other. */
 function eventsOf(entry) {
   const all = entry.receipt.events.map((one) => one.lotsMoved).filter((one) => one !== null);
-  if (entry.action === "anchor_retirement") return all;
+  if (["anchor_retirement", "anchor_certificates"].includes(entry.action)) return all;
   if (entry.action === "recall") {
     // Marking changes no owner, status or entry, and so is in no lot's history.
     const others = all.filter(({ action }) => ACTIONS_OF_LOTS[action] !== "mark");
@@ -157,6 +157,10 @@ function ruleOf(replay, entry, event, consumed, created) {
     case "anchor_retirement 3":
       if (!retired.every((range) => covers(runOf(value), range))) return null;
       return { ranges: ascending(retired), before: [LOCKED], status: RETIRED };
+    case "anchor_certificates 11":
+      return value.refused ? endedSaleRule(replay, entry, consumed) : null;
+    case "anchor_retirement 11":
+      return endedSaleRule(replay, entry, consumed);
     case "recall 13":
       return value.step === REPLACE ? replacementRule(replay, entry) : null;
     default:
@@ -184,7 +188,8 @@ function escrowRule(replay, entry, event, consumed) {
   const { action, body } = proposal ?? entry;
   const [value, movement] = [body[action], ACTIONS_OF_LOTS[event.action]];
   if (action === "open_sale" && movement === "escrow") {
-    return { ranges: ascending(value.ranges), from: signer, before: [ACTIVE], status: LISTED };
+    return { ranges: ascending(value.ranges), from: signer, before: [escrowedStatus(entry)],
+      status: LISTED };
   }
   if (action !== "settle_sale") return null;
   const delivers = value.step === 2 && movement === "deliver";
@@ -202,7 +207,29 @@ function escrowRule(replay, entry, event, consumed) {
   need(consumed.every((lot) => lot.entry === opening.index),
     `entry #${index}: these lots were not in the sale's escrow`);
   return { ranges: ascending(ranges), from: seller, to: delivers ? buyer : seller,
-    before: [LISTED], status: ACTIVE };
+    before: [LISTED], status: escrowedStatus(opening) };
+}
+
+/**
+ * The status of a sale's lots before and after its escrow.
+ * @type {(opening: object) => number}
+ */
+function escrowedStatus(opening) {
+  return onlyEvent(opening, "lotsMoved")?.consumed[0]?.status === LOCKED ? LOCKED : ACTIVE;
+}
+
+/**
+ * As `ruleOf`, for a sale whose certificates their registry has cancelled or retired.
+ * @type {(replay: object, entry: object, consumed: object[]) => object | null}
+ */
+function endedSaleRule(replay, { index, action, body }, consumed) {
+  const opening = replay.entries.get(consumed[0].entry);
+  if (opening?.action !== "open_sale" || opening.index >= index) return null;
+  const ranges = ascending(opening.body.open_sale.ranges);
+  need(escrowedStatus(opening) === LOCKED && consumed.every((lot) => lot.entry === opening.index)
+    && ranges.some((range) => common(range, runOf(body[action]))),
+  `entry #${index} ended a sale of other certificates`);
+  return { ranges, from: opening.body.account, before: [LISTED], status: LOCKED };
 }
 
 /** Null if the entry is no approval. */

@@ -118,7 +118,8 @@ export function isPart({ kind }) {
 
 function subjectAndDepth(value, version) {
   const named = value instanceof Map ? value.get("kind") : null;
-  if (version === 8 || (version === 9 && isPart({ kind: named }))) {
+  need(version < 10 || ["drecs", "redemption", "energy"].includes(named), "no subject");
+  if (version === 8 || (version >= 9 && isPart({ kind: named }))) {
     return partSubject(...members(value, "kind", "id"));
   }
   if (version === 9 && !["drecs", "redemption", "device"].includes(named)) {

@@ -70,7 +70,25 @@ function todaysVerdict(parts, inReport, isRestated) {
     : ["valid", tr("Valid today: all {total} kWh", { total })];
 }
 
-/** @type {(result: any, network: string) => Promise<string[]>} */
+/**
+ * The file's energy beside today's, if they differ.
+ * @type {(parts: TodaysPart[], inReport: object[] | null) => Element[]}
+ */
+function comparison(parts, inReport) {
+  const total = countedEnergy(parts, inReport);
+  const left = countedEnergy(
+    parts.filter(({ standing }) => !["frozen", "withdrawn"].includes(standing)), inReport);
+  if (left === total) return [];
+  const replaced = countedEnergy(
+    parts.filter(({ notes }) => notes.includes("recallReplaced")), inReport);
+  return [element("ul", {}, ...[
+    tr("In the file: {amount} kWh", { amount: total }),
+    tr("Counting today: {amount} kWh", { amount: left }),
+    tr("Replaced or settled since: {amount} kWh", { amount: replaced }),
+  ].map((line) => element("li", {}, line)))];
+}
+
+/** @type {(result: any, network: string) => Promise<any[]>} */
 async function askForVerdict({ statement, report, counted }, network) {
   const status = await askNode("/v1/status");
   if (status.network.hash !== network || !status.ready) throw new Error("this node cannot tell");
@@ -82,7 +100,8 @@ async function askForVerdict({ statement, report, counted }, network) {
     parts.push(redemption.standingParts);
     isRestated ||= (redemption.restatements ?? []).some(({ claim }) => claim === report.claim);
   }
-  return todaysVerdict(parts.flat(), counted, isRestated);
+  const all = parts.flat();
+  return [...todaysVerdict(all, counted, isRestated), ...comparison(all, counted)];
 }
 
 /**
@@ -92,7 +111,7 @@ async function askForVerdict({ statement, report, counted }, network) {
 export async function todaysStanding(result, network, isOffline) {
   if (!result.report && !result.statement?.standingParts?.length) return [];
   const unknown = ["unknown", tr("Today’s standing is unknown")];
-  const [verdict, headline] = isOffline ? unknown
+  const [verdict, headline, ...figures] = isOffline ? unknown
     : await askForVerdict(result, network).catch(() => unknown);
   const advice = {
     valid: tr("Nothing is recalled or in doubt. This is this site’s answer, not a proof."),
@@ -104,5 +123,5 @@ export async function todaysStanding(result, network, isOffline) {
   const list = ["doubted", "outOfDate"].includes(verdict)
     ? [" ", element("a", { href: "/recalls" }, tr("Recalls"))] : [];
   return [element("div", { "data-standing": verdict },
-    element("h2", {}, headline), element("p", {}, advice, ...list))];
+    element("h2", {}, headline), element("p", {}, advice, ...list), ...figures)];
 }

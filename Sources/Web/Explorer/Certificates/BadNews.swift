@@ -35,6 +35,22 @@ struct BadNews {
                 ))
     }
 
+    /// The network's totals, for the list of recalls.
+    func totals() async throws -> HTML {
+        let recalls: [RecallRecord] = try await all(ListQuery<RecallRecord>()).filter(
+            \.status.isInForce)
+        guard !recalls.isEmpty else { return .empty }
+        return tr(
+            """
+            On this network <b>{amount} kWh</b> are recalled, and <b>{owed} kWh</b> are still \
+            owed.
+            """,
+            [
+                "amount": recalls.flatMap(\.ranges).merged.kilowattHours,
+                "owed": recalls.reduce(UInt64(0)) { $0 + $1.owed },
+            ])
+    }
+
     private func notice(_ recalls: [RecallRecord], _ names: inout AccountNames) async throws -> HTML
     {
         let first: RecallRecord = recalls[0]

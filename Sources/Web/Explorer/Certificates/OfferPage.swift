@@ -22,6 +22,7 @@ struct OfferPage: Sendable {
         let country = Words.country(
             try await gateway.project(range.series.project)?.value.country ?? "")
         let seller = try await names.link(AccountID(offer.value.seller))
+        let declaration: HTML = try await declaration(behind: offer, &names)
         let portal = site.isInPortal ? "" : site.portal
         let parts = offer.parts
         let obstacles = HTML.notes(parts).map { "<p class=\"notice bad\">\($0).</p>\n" as HTML }
@@ -50,7 +51,7 @@ struct OfferPage: Sendable {
                     ["amount": offer.kilowattHours, "country": country]),
             body: """
                 \(HTML.lead(sentence(offer, by: seller, isOpen: isOpen), converted))\
-                \(HTML.warning(parts))\(obstacles)\
+                \(HTML.warning(parts))\(obstacles)\(declaration)\
                 \(buy)\
                 \(HTML.section(heading, HTML.facts(what)))
                 \(claims.html(all: "/v1/drecs/\(range)/provenance"))\
@@ -58,6 +59,22 @@ struct OfferPage: Sendable {
                 """,
             json: "/v1\(path)", path: path,
             commands: ["drec offer list"])
+    }
+
+    private func declaration(behind offer: OfferRecord, _ names: inout AccountNames) async throws
+        -> HTML
+    {
+        guard let pool = try await gateway.project(PoolID(offer.value.terms.range.project)),
+            let owner: AccountRecord = try await gateway.item(pool.value.owner),
+            let seller: AccountRecord = try await gateway.item(offer.value.seller)
+        else { return .empty }
+        var reviewer: String?
+        if let review = seller.oversight.review {
+            reviewer = try await names.name(AccountID(review.reviewer))
+        }
+        return .paragraph(
+            tr("Seller: {check}.", ["check": Phrase.companyCheck(by: reviewer)]),
+            HTML((owner.oversight.declaration ?? .init()).sentences))
     }
 
     private func sentence(_ offer: OfferRecord, by seller: HTML, isOpen: Bool) -> HTML {

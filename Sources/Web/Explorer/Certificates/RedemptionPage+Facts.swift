@@ -123,6 +123,10 @@ extension RedemptionPage {
     ) async throws -> HTML {
         let hasNumbers = !generation.certificates.isEmpty
         let programmes = hasNumbers ? try await gateway.programmes() : []
+        var facilities: [PoolID: String] = [:]
+        for pool in Set(generation.certificates.map(\.series.project)) {
+            facilities[pool] = try await gateway.project(pool)?.value.facility
+        }
         let hasFaults = !record.parts.faults.isEmpty
         var columns: [HTML.Column] = [.text(tr("D-RECs")), .number("kWh"), .number(tr("Vintage"))]
         if hasNumbers { columns.append(.text(tr("Registry’s serials"))) }
@@ -135,7 +139,10 @@ extension RedemptionPage {
                     HTML(String(range.series.vintage)),
                 ]
                 if hasNumbers {
-                    row.append(serials(of: range, generation.certificates, programmes))
+                    row.append(
+                        serials(
+                            of: range, generation.certificates, programmes,
+                            facility: facilities[range.series.project] ?? ""))
                 }
                 if hasFaults { row.append(HTML.badge(record.standing(of: range).parts)) }
                 return row
@@ -143,7 +150,8 @@ extension RedemptionPage {
     }
 
     private func serials(
-        of range: DRECRange, _ certificates: [CertificateRecord], _ programmes: [ProgrammeRecord]
+        of range: DRECRange, _ certificates: [CertificateRecord], _ programmes: [ProgrammeRecord],
+        facility: String
     ) -> HTML {
         // A run that two ranges touch is there twice.
         var seen: Set<UInt64> = []
@@ -152,7 +160,13 @@ extension RedemptionPage {
             else { return nil }
             let registry = programmes.first { $0.number == run.value.programme }?.value.registry
             let names = [registry ?? "", run.value.block].filter { !$0.isEmpty }
-            return (names.map { HTML(user: $0) } + [Words.serials(numbers)]).joined(by: ", ")
+            let state: HTML =
+                run.retired.map {
+                    tr("redeemed at the registry as {id}", ["id": HTML(user: $0.id)])
+                } ?? tr("not yet redeemed at the registry")
+            let notes: [HTML] = facility.isEmpty ? [state] : [HTML(user: facility), state]
+            return (names.map { HTML(user: $0) } + [Words.serials(numbers)]).joined(by: ", ") + " "
+                + .small(notes.joined(by: ", "))
         }.joined(by: "; ")
     }
 }

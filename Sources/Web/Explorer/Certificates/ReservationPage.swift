@@ -51,7 +51,10 @@ struct ReservationPage: Sendable {
                 ]
             })
         let all = try await HTML.facts(of: record, names: &names)
-        let deliveries = months.isEmpty ? HTML.paragraph(tr("Nothing yet.")) : table
+        var deliveries = months.isEmpty ? HTML.paragraph(tr("Nothing yet.")) : table
+        if let waiting = try await gateway.market?.waiting(for: record.entry, of: nil).explanation {
+            deliveries += .notice(HTML(waiting), .waiting)
+        }
         return Page(
             title: Phrase("Reservation {number}", ["number": String(number)]),
             body: """

@@ -23,6 +23,9 @@ struct ListPages: Sendable {
             asked, "/" + description.name, description.title)
         list.verb = "drec \(description.verb)"
         list.note = description.note.map { HTML($0) } ?? .empty
+        if Item.self == RecallRecord.self {
+            list.note = .sentences([list.note, try await BadNews(gateway: gateway).totals()])
+        }
         list.neighbours = try await ListNeighbours.links(of: description.name, gateway)
         let query = list.query(Item.self)
         let place = Item.isDescending ? "before" : "after"

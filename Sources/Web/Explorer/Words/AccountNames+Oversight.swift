@@ -1,4 +1,5 @@
 import Foundation
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -8,13 +9,16 @@ import Wire
 /// Sentences about reviews, suspensions and recoveries; empty if there is none.
 extension AccountNames {
     mutating func verification(of account: AccountRecord) async throws -> HTML {
-        guard let review = account.oversight.review else { return .empty }
+        let declared: HTML =
+            account.value.kind.mayOwnDevices
+            ? .paragraph(HTML((account.oversight.declaration ?? .init()).sentences)) : .empty
+        guard let review = account.oversight.review else { return declared }
         let name: HTML = try await link(AccountID(review.reviewer))
         return .paragraph(
             Icon.check.html,
             tr(
                 "{name} checked the company’s papers on {day}.",
-                ["name": name, "day": CivilDay(Timestamp(review.time))]))
+                ["name": name, "day": CivilDay(Timestamp(review.time))])) + declared
     }
 
     mutating func review(_ review: ProtoReviewValue?) async throws -> HTML {

@@ -28,11 +28,32 @@ extension MarketListing {
     package var badges: HTML {
         let badges: [HTML] = [
             "\(grades.reversed().map(\.badge))",
-            seller.oversight.review == nil ? .empty : .status(tr("Company papers checked"), .good),
+            .status(HTML(Phrase.companyCheck(by: checkedBy)), checkedBy == nil ? .neutral : .good),
+            declarationBadge,
             devices.hasOffGrid ? .status(tr("Off-grid devices"), .neutral) : .empty,
             devices.hasEstimates ? .status(tr("Estimated from payments"), .waiting) : .empty,
         ]
         return .row("\(badges)")
+    }
+
+    private var declarationBadge: HTML {
+        let value: ProtoDeclarationValue = seller.oversight.declaration ?? .init()
+        if value.ownAttributes == .no { return .status(tr("Attributes: not the owner’s"), .bad) }
+        if value.notTraded == .no { return .status(tr("Traded energy"), .waiting) }
+        return value.isComplete
+            ? .status(tr("Own attributes, not traded"), .good)
+            : .status(tr("Attributes: Not declared"), .neutral)
+    }
+
+    package var hasOnlyIRECs: Bool { kilowattHours == 0 && irecs.kilowattHours > 0 }
+
+    package var irecOption: HTML {
+        let stock: HTML =
+            irecs.kilowattHours > 0
+            ? tr("<b>{energy}</b> now", ["energy": HTML.supply(irecs.kilowattHours)])
+            : tr("Future energy")
+        return "<span class=\"grow\">\(tr("With I-RECs"))\(HTML.small(stock))</span> "
+            + Self.tag(irecPrice)
     }
 
     package var recallNotice: HTML {
@@ -48,7 +69,9 @@ extension MarketListing {
             .bad)
     }
 
-    package var priceTag: HTML {
+    package var priceTag: HTML { Self.tag(price) }
+
+    private static func tag(_ price: Money?) -> HTML {
         let text: HTML =
             price.map { "<b>\(HTML(value: $0.phraseValue))</b>\(HTML.small(tr("per MWh")))" }
             ?? .small(tr("Price on request"))
@@ -57,9 +80,10 @@ extension MarketListing {
 
     /// The ways to buy, each with its amount and the price.
     package var options: [(isForward: Bool, html: HTML)] {
-        let years: String = available.vintages.map { String($0) }.joined(separator: ", ")
+        let stock: Stock = hasOnlyIRECs ? irecs : available
+        let years: String = stock.vintages.map { String($0) }.joined(separator: ", ")
         let now: HTML =
-            tr("<b>{energy}</b> now", ["energy": HTML.supply(kilowattHours)])
+            tr("<b>{energy}</b> now", ["energy": HTML.supply(stock.kilowattHours)])
             + .small(HTML(years))
         let yearly: HTML = .supply(devices.yearlyWattHours / WattHours.perDREC)
         let later: HTML =
@@ -67,13 +91,23 @@ extension MarketListing {
             + .small(
                 devices.freeFrom.map { tr("From {day}, estimated", ["day": CivilDay($0)]) }
                     ?? tr("Future energy, estimated"))
-        return ((kilowattHours > 0 ? [(false, now)] : []) + (sellsForward ? [(true, later)] : []))
-            .map { ($0, "<span class=\"grow\">\($1)</span> \(priceTag)") }
+        return
+            ((stock.kilowattHours > 0 ? [(false, now)] : [])
+            + (sellsForward ? [(true, later)] : []))
+            .map {
+                (
+                    $0,
+                    "<span class=\"grow\">\($1)</span> "
+                        + Self.tag(hasOnlyIRECs && !$0 ? irecPrice : price)
+                )
+            }
     }
 
     /// The ways to buy without a form, above a link that leads on.
     package func terms(_ action: HTML) -> HTML {
-        let rows: [HTML] = options.map { "<div class=\"choice\">\($0.html)</div>" }
+        let rows: [HTML] = (options.map(\.html) + (sellsIRECs ? [irecOption] : [])).map {
+            "<div class=\"choice\">\($0)</div>"
+        }
         guard !rows.isEmpty else {
             return isStockUnknown ? unknownStock : "<p class=\"soft\">\(tr("Not for sale now"))</p>"
         }

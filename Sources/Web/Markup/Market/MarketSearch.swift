@@ -65,6 +65,9 @@ package struct MarketSearch {
             checks("vintage", tr("Year generated"), \.vintages, more: forward) { String($0) },
             .checks("minGrade", tr("Minimum grade"), [], more: grade),
             .checks("grid", tr("Devices"), [], more: criteria),
+            .checks(
+                "irec", tr("Certificates"), [],
+                more: .check("irec", "yes", tr("With I-RECs"), isOn: query.hasIRECs)),
         ]
         let further: [HTML] = [
             checks("country", tr("Countries"), \.countries) { Language.current.country("\($0)") },

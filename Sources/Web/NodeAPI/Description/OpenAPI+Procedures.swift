@@ -41,6 +41,12 @@ extension OpenAPI {
         read(
             "documents/{id}/{hash}", "readFile", "A file of a document.", [number, hash],
             isFile: true)
+        let certificates: CanonicalJSON = parameter(
+            "id", in: "path", .text("Whole MWh, such as EAC104-2026-1..4."), isRequired: true)
+        read("registry-tasks", "listOwnRegistryTasks", "The account's steps at the registry.", [])
+        read(
+            "registry-files/{id}", "readRegistryFiles", "The files of an application, as ZIP.",
+            [certificates], isFile: true)
         let claim: CanonicalJSON = parameter(
             "id", in: "path", .text("A claim's `id`."), isRequired: true)
         let file: CanonicalJSON = parameter(
@@ -86,7 +92,8 @@ extension OpenAPI {
         }
         let words: [Substring] = procedure.rawValue.split(separator: "-")
         let result: Shape = Shape.object(["number": .number]).with(optional: [
-            "sale": .number, "prices": .list(.text("A price per MWh as it was read.")),
+            "sale": .number, "pool": .text("A facility's pool, such as P104."),
+            "prices": .list(.text("A price per MWh as it was read.")),
         ])
         return TokenOperation(
             id: words[0] + words[1].prefix(1).uppercased() + words[1].dropFirst(),

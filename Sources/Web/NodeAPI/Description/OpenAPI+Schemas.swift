@@ -72,7 +72,7 @@ extension OpenAPI {
         InspectionRecord.fields.type, InspectionRecord.visitFields.type,
         InspectionCoverage.fields.type, ProposalRecord.fields.type,
         ThreadRecord.fields.type, MarketResults.fields.type, SupplyQuery.answer.type,
-        EnergyAnswers.delivery.type,
+        EnergyAnswers.delivery.type, ReservationWaiting.fields.type, RegistryTask.list.type,
     ])
 
     private static let holdingSchemas: [String: Shape] = [

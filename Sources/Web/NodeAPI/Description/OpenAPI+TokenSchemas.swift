@@ -129,6 +129,9 @@ extension OpenAPI {
         "refusals": .described(.list(.ref("RefusedRow")), "The first 100 refused rows."),
         "refusedRows": .orNull(.text("The URL of all refused rows, as CSV.")),
         "reason": .orNull(.text("Why the job stopped.")),
+    ]).with(optional: [
+        "waiting": .described(.small, "Recorded rows that wait for an approval of their device."),
+        "declaredWattHours": .described(.number, "Issued without an approval, as declared."),
     ])
 
     private static let accountRequest: Shape = Shape.object([

@@ -177,6 +177,9 @@ extension OpenAPI {
     }
 
     private static let readingOptions: KeyValuePairs<String, Shape> = [
+        "wait": .described(
+            .words(["no", "yes"]),
+            "Whether unapproved energy waits from now on, and is not declared."),
         "groupEvidence": .described(
             .words(["no", "yes"]), "Whether attested devices share entries."),
         "device": .text("The owner's id of the device, if the rows name none."),

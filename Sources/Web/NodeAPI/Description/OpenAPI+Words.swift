@@ -67,6 +67,8 @@ extension OpenAPI {
         "/v1/suspended-devices devices": "Up to 10,000 devices to check.",
         "/v1/recall-plan document": "Only energy that was issued before this case.",
         "sale": "Searches this sale's escrow instead.",
+        "irec": "`yes` for projects that sell I-RECs.",
+        "irecs": "Whole MWh whose I-RECs are `issued`, or `possible`.",
         "without": "Leaves out the energy of these devices.",
         "author": "The document's author.", "commitment": "The document's commitment.",
         "document": "The document's number.", "file": "The photo's hash.",

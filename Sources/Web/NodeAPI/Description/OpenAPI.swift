@@ -241,6 +241,7 @@ enum OpenAPI {
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
         "meterHash": .hash, "likeness": .hash, "facilityHash": .hash,
         "author": .account, "commitment": .hash, "file": .hash, "document": .entry, "page": .entry,
+        "irecs": .words(["issued", "possible"]),
         "sale": .entry, "without": .text("Devices, such as D5..9,D12."),
         "devices": .text("Devices, such as D5..9,D12."), "start": .natural, "end": .natural,
         "ranges": .text("Such as DREC101-2021-1..9,DREC102-2021-42."),

@@ -12,7 +12,7 @@ import Wire
 struct AdversaryStory {
     enum Fault {
         case recallStopped, stockLost, readingsWithdrawn, deviceLost, inventedEnergyIssued,
-            debtWrong, notRestored
+            debtWrong, notRestored, ownCaseDismissed
     }
 
     /// The bribed auditor has approved both plants.
@@ -88,6 +88,10 @@ struct AdversaryStory {
 
     mutating func play(seed: UInt64) throws {
         draw.dice = SmallRandom(seed: seed)
+        let judgeHolds = seed.isMultiple(of: 4)
+        if judgeHolds {
+            try ledger.perform(SampleNetwork.trade([range(100, 100)], to: 1), by: .buyer)
+        }
         try resist()
         try ledger.advance(draw.dice.below(7 * secondsPerDay))
         try resist()
@@ -99,7 +103,13 @@ struct AdversaryStory {
             return
         }
         try resist()
-        if draw.pick([true, false, false]) { return try dismiss() }
+        if judgeHolds,
+            (try? ledger.perform(SampleNetwork.recall(.dismiss, recall), by: .initiative)) != nil
+        {
+            faults.insert(.ownCaseDismissed)
+            return
+        }
+        if draw.pick([true, false, false]), !judgeHolds { return try dismiss() }
         _ = try? ledger.perform(SampleNetwork.recall(.uphold, recall), by: .initiative)
         try ledger.advance(31 * secondsPerDay)
         try resist()

@@ -44,7 +44,7 @@ struct AdversaryTests {
         let start = try AdversaryStory(rules: 9)
         var missing: Set<AdversaryStory.Fault> = [
             .recallStopped, .stockLost, .readingsWithdrawn, .deviceLost, .inventedEnergyIssued,
-            .debtWrong,
+            .debtWrong, .ownCaseDismissed,
         ]
         for seed in UInt64(1)...200 where !missing.isEmpty {
             var story = start

@@ -13,6 +13,7 @@ extension World {
         else { return false }
         var values = [
             "deed": "use", "beneficiary": "Canteen", "location": "USA", "purpose": "Food",
+            "anyYear": "yes",
         ]
         if let recipient { values = ["deed": "transfer", "to": recipient] }
         values["share"] = "\(percent)"

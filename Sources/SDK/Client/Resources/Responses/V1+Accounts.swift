@@ -21,6 +21,8 @@ extension V1 {
         package var suspension: Suspension?
         package var approvedWatts: UInt64?
         package var recovery: Recovery?
+        package var declaration: Declaration?
+        package var allowanceWattHours: UInt64?
     }
 
     /// A signing key and the account that it belongs to.

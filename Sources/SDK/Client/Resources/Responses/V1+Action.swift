@@ -51,6 +51,8 @@ extension V1 {
         case buy(Buy)
         case setRate(Quote)
         case commentOnProposal(CommentOnProposal)
+        case declare(Declaration)
+        case waiveAllowance
         case transferUnits(TransferUnits)
         case extendOffer(ExtendOffer)
         case reduceOffer(ReduceOffer)
@@ -121,6 +123,8 @@ extension V1.Action {
         case .withdrawOffer: self = .withdrawOffer(try .init(from: decoder))
         case .buy: self = .buy(try .init(from: decoder))
         case .commentOnProposal: self = .commentOnProposal(try .init(from: decoder))
+        case .declare: self = .declare(try .init(from: decoder))
+        case .waiveAllowance: self = .waiveAllowance
         case .setRate: self = .setRate(try .init(from: decoder))
         case .transferUnits: self = .transferUnits(try .init(from: decoder))
         case .extendOffer: self = .extendOffer(try .init(from: decoder))
@@ -188,6 +192,8 @@ extension V1.Action {
         case .buy: .buy
         case .setRate: .setRate
         case .commentOnProposal: .commentOnProposal
+        case .declare: .declare
+        case .waiveAllowance: .waiveAllowance
         case .transferUnits: .transferUnits
         case .extendOffer: .extendOffer
         case .reduceOffer: .reduceOffer

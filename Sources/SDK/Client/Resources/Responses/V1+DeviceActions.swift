@@ -84,6 +84,8 @@ extension V1 {
         package let programme: UInt64
         package let region: String?
         package let successor: DeviceID?
+        package var country: CountryCode?
+        package var attested: Bool?
     }
 
     /// Moves devices into or out of an attested project.

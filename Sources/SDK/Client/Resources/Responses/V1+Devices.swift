@@ -39,6 +39,8 @@ extension V1 {
         package var suspension: Suspension?
         package var coverage: Coverage?
         package var waitingWattHours: UInt64?
+        package var facilities: [FacilityTie]?
+        package var approvalEndedByEntry: LogIndex?
         package var pausedByRecall: LogIndex?
         package var formerReviewer: AccountID?
     }

@@ -22,6 +22,9 @@ extension V1 {
         package let price: UInt64?
         package var reviewed: Bool?
         package var grades: [ProtoGrade]?
+        package var irecKilowattHours: UInt64?
+        package var forwardIrecs: Bool?
+        package var irecPrice: UInt64?
     }
 
     /// One page of a search of the market.

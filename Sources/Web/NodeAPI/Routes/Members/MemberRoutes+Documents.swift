@@ -48,6 +48,29 @@ extension MemberRoutes {
             return answer.response(to: request)
         }
         addUploads(to: &table)
+        addInvoiceNumbers(to: &table)
+    }
+
+    private func addInvoiceNumbers(to table: inout RouteTable) {
+        table.add(
+            .get, "/v1/invoice-numbers/{id}",
+            OpenAPI.Operation(
+                summary: "Messages that may have an invoice number, by its SHA-256 in lower case.",
+                id: .hash, queries: ["author"],
+                answer: .json(.object(["messages": .list(.number), "checkedBefore": .number])),
+                further: ["401": .problem, "403": .problem], isSigned: true)
+        ) { request, context in
+            let asked: RequestParameters = try .init(request, context, taking: ["author"])
+            let number: Digest = try asked.identified(by: .hash)
+            let signed: String = try Self.authorization(request)
+            let found: (messages: [LogIndex], checkedBefore: UInt64) = try await documents.messages(
+                numbered: number, of: asked.required("author", .account), authorization: signed)
+            let answer: CanonicalJSON = [
+                "messages": .array(found.messages.map { .unsigned($0.rawValue) }),
+                "checkedBefore": .unsigned(found.checkedBefore),
+            ]
+            return Answer(answer, .none).response(to: request)
+        }
     }
 
     private func addUploads(to table: inout RouteTable) {

@@ -18,7 +18,7 @@ struct MemberRoutes: Sendable {
 
     /// Addresses below `/v1` that the members' port alone has.
     private static let ownNames: Set<Substring> = [
-        "operation", "dry-run", "profiles", "submissions", "contents", "files",
+        "operation", "dry-run", "profiles", "submissions", "contents", "files", "invoice-numbers",
     ]
 
     let gateway: any LedgerGateway

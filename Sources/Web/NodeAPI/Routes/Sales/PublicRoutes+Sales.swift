@@ -35,7 +35,25 @@ extension PublicRoutes {
                     .sorted { $0.key > $1.key }
             }
         }
+        table.read(
+            "/v1/reservations/{id}/waiting",
+            "The energy of its committed devices that is not issued.",
+            as: ReservationWaiting.fields, id: .entry, taking: ["owner"]
+        ) { asked in
+            let entry: LogIndex = try await reservation(asked).entry
+            return try await gateway.market?.waiting(for: entry, of: asked.value("owner", .account))
+                ?? .init()
+        }
+        table.read(
+            "/v1/registry-tasks",
+            "The steps that are open at registries, or those of an `account`.",
+            as: RegistryTask.list, taking: ["account"]
+        ) { asked in
+            let account: AccountID? = try asked.value("account", .account)
+            return try await gateway.market?.registryTasks(of: account) ?? []
+        }
         addMarket(to: &table)
+addSupply(to: &table)
         addRecalls(to: &table)
         addInspections(to: &table)
     }
@@ -73,15 +91,24 @@ extension PublicRoutes {
                 throw Problem.unknown("photo", hash.hex)
             }
         }
-        table.read(
+        }
+
+private func addSupply(to table: inout RouteTable) {
+table.read(
             "/v1/accounts/{id}/supply", "Its D-RECs that can go into escrow, by page and origin.",
             as: SupplyQuery.answer, id: .account,
-            taking: Set(OriginFilter.names + ["page", "sale", "without"])
+            taking: Set(OriginFilter.names + ["page", "sale", "without", "irecs"])
         ) { asked in
             var query: SupplyQuery = SupplyQuery(
                 of: try await account(asked).id, page: try asked.value("page", .entry),
                 try OriginFilter(parsing: asked.parameter))
             query.sale = try asked.value("sale", .entry)
+            if let text = asked.parameter("irecs") {
+                guard let kind = SupplyQuery.IRECs(rawValue: text) else {
+                    throw Problem.badParameter("irecs", wanted: "issued or possible")
+                }
+                query.irecs = kind
+            }
             if let text = asked.parameter("without") {
                 guard let devices = DeviceRanges(text) else {
                     throw Problem.badParameter("without", wanted: "devices, such as D5..9,D12")

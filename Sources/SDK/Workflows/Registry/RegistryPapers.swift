@@ -5,7 +5,6 @@ import LedgerSchema
 import Localization
 import Primitives
 import Wire
-import Workflows
 
 /// The papers that owners have sent about the devices of a request, as far as a key may read them.
 struct RegistryPapers {
@@ -18,6 +17,7 @@ struct RegistryPapers {
     /// The written files of each device.
     private var files: [DeviceID: [(slot: String, path: String)]] = [:]
     private(set) var paths: [String] = []
+    private(set) var notes: [String] = []
 
     init(of devices: [DeviceID: RegistryFiles.Device], key: any AccountKey, _ client: NodeClient)
         async throws
@@ -39,7 +39,7 @@ struct RegistryPapers {
                 documents.append((document, ids))
             }
             for problem in Set(opened.compactMap { $0.problem?.description }).sorted() {
-                Output.note("some papers of \(owner) are left out: \(problem)")
+                notes.append("some papers of \(owner) are left out: \(problem)")
             }
         }
     }
@@ -53,7 +53,7 @@ struct RegistryPapers {
     }
 
     /// Writes each file once, since a fleet shares its papers, and a table of them by device.
-    mutating func write(to folder: ExportDirectory) async throws {
+    mutating func write(with write: RegistryExport.Writer) async throws {
         for (document, ids) in documents {
             for (index, file) in document.files.enumerated() {
                 let bytes: [UInt8] = try await reader.file(file, of: document.header)
@@ -61,8 +61,7 @@ struct RegistryPapers {
                 let name: String = DocumentFile(name: file.name, bytes: bytes).safeName
                 let number: UInt64 = document.header.number.rawValue
                 let path: String = "documents/\(slot)/\(number)-\(index + 1)-\(name)"
-                try NewFile.makePrivateDirectory(folder.place(of: "/documents"))
-                try folder.write(bytes, to: "/" + path)
+                try write(path, bytes)
                 paths.append(path)
                 for id in ids { files[id, default: []].append((slot, path)) }
             }
@@ -75,7 +74,7 @@ struct RegistryPapers {
                 rows.append(names + [slot.rawValue, "missing"])
             }
         }
-        try folder.write(DelimitedText.bytes(of: rows), to: "/documents.csv")
+        try write("documents.csv", DelimitedText.bytes(of: rows))
     }
 
     private func lacks(_ device: DeviceID, _ slot: FileSlot) -> Bool {

@@ -1,6 +1,6 @@
 import Client
 import Intake
-import NodeAPI
+import LedgerSchema
 import Primitives
 
 /// A request for certificates in the forms of the Evident registry.
@@ -12,13 +12,15 @@ struct RegistryFiles {
         let facts: V1.Device
     }
 
-    let eacs: EACArgument
+    let ranges: [DRECRange]
     /// Each reading once, with what it has of these EACs.
     let rows: [EnergyShares.Share]
     let devices: [DeviceID: Device]
     let period: RequestPeriod
     /// The zone in which the period is written.
     let zone: Zone
+
+    var names: String { ranges.map(\.shortName).joined(separator: ", ") }
 
     /// The readings, which add up to the volume asked for.
     var readings: [UInt8] {
@@ -57,20 +59,23 @@ struct RegistryFiles {
 
     /// Text that a spreadsheet would take for a formula is marked, as in the node's own tables.
     private func table(_ columns: [String], _ rows: [[CanonicalJSON]]) -> [UInt8] {
-        DelimitedText.bytes(of: [columns] + rows.map { $0.map { CSVText.cell($0) } })
+        DelimitedText.bytes(
+            of: [columns]
+                + rows.map { $0.map { $0.string.map(SpreadsheetCell.guarded) ?? $0.canonicalText } }
+        )
     }
 
     /// The request itself, as a draft.
     func request(
-        device: RegistryCode, account: RegistryCode, files: [String], network: Digest
+        device: String, account: String, files: [String], network: Digest
     ) -> CanonicalJSON {
         [
             "device": .string("/devices/\(device)"), "fuel": "/fuels/ES100",
-            "productionVolume": .string("\(eacs.last - eacs.first + 1)"),
+            "productionVolume": .string("\(ranges.kilowattHours / WattHours.drecsPerEAC)"),
             "startDate": moment(period.start),
             "endDate": moment(period.end),
             "recipientAccount": .string("/accounts/\(account)"),
-            "notes": .string("\(eacs.text), D-RECs of the network \(network)"),
+            "notes": .string("\(names), D-RECs of the network \(network)"),
             "files": .array(files.map { .string($0) }), "status": "Draft",
         ]
     }

@@ -2,7 +2,7 @@ import Client
 import Primitives
 
 /// The production period of a request. Registries refuse periods that overlap, so it starts where
-/// the series' earlier requests ended.
+/// the facility's earlier requests ended.
 struct RequestPeriod {
     /// The end of the latest reading in earlier requests; nil if there are none.
     private var previousEnd: Timestamp?
@@ -10,10 +10,10 @@ struct RequestPeriod {
     private var shared: [DeviceID: Set<Timestamp>] = [:]
     private let rows: [EnergyShares.Share]
 
-    init(of eacs: DRECRange, rows: [EnergyShares.Share], _ client: NodeClient) async throws {
+    init(after requests: [DRECRange], rows: [EnergyShares.Share], _ client: NodeClient) async throws
+    {
         self.rows = rows
-        let requests = try await client.all(.certificates(series: eacs.series))
-        for earlier in requests.map(\.range) where earlier.last < eacs.first {
+        for earlier in requests {
             for share in try await EnergyShares(of: earlier, client).shares {
                 previousEnd = max(previousEnd ?? share.end, share.end)
                 shared[share.device, default: []].insert(share.start)

@@ -1,25 +1,25 @@
 import Foundation
-import Ledger
-import Mutations
+package import Ledger
+package import Mutations
 import SwiftProtobuf
-import Wire
+package import Wire
 
 /// Draws any action of the catalogue, and fills its fields with things that exist. It reads the
 /// schema, so a new action joins by itself.
-struct ActionDraw {
+package struct ActionDraw {
     private typealias Field = (name: String, type: String, isList: Bool)
 
     private static let schema = URL(filePath: #filePath).appending(
-        path: "../../../../../Sources/Wire/transaction.proto"
+        path: "../../../../Sources/Wire/transaction.proto"
     ).standardized
 
     private var messages: [String: [Field]] = [:]
     private var caseCounts: [String: Int] = [:]
-    var dice = SmallRandom(seed: 0)
+    package var dice = SmallRandom(seed: 0)
     /// Values in protobuf's JSON, by the name of a field or of its type.
-    var known: [String: [String]] = [:]
+    package var known: [String: [String]] = [:]
 
-    init() throws {
+    package init() throws {
         var current = ""
         let text = try String(contentsOf: Self.schema, encoding: .utf8).split(separator: "\n").map {
             $0.prefix { $0 != "/" }
@@ -37,11 +37,11 @@ struct ActionDraw {
         }
     }
 
-    mutating func pick<Element>(_ all: [Element]) -> Element {
+    package mutating func pick<Element>(_ all: [Element]) -> Element {
         all[Int(dice.below(UInt64(all.count)))]
     }
 
-    mutating func action(_ name: ActionName) throws -> ProtoTransactionBody.OneOf_Action? {
+    package mutating func action(_ name: ActionName) throws -> ProtoTransactionBody.OneOf_Action? {
         let field = messages["TransactionBody"]?.first {
             $0.name.filter { $0 != "_" } == "\(name)".lowercased()
         }

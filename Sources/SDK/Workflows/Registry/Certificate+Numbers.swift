@@ -1,17 +1,17 @@
-import Client
+package import Client
 import LedgerSchema
-import Primitives
+package import Primitives
 
 extension V1.Certificate {
     /// The registry's serial numbers of a part; nil if it lies outside, or is only requested.
-    func numbers(of part: DRECRange) -> ClosedRange<UInt64>? {
+    package func numbers(of part: DRECRange) -> ClosedRange<UInt64>? {
         guard let number, let eacs = range.intersection(part)?.touchedEACs else { return nil }
         let first = range.touchedEACs.lowerBound
         return number + (eacs.lowerBound - first)...number + (eacs.upperBound - first)
     }
 
     /// The parts that are spent on the ledger, and that the registry has yet to retire.
-    var awaitingRetirement: [DRECRange] {
+    package var awaitingRetirement: [DRECRange] {
         guard issued != nil, retirement == nil else { return [] }
         return parts.filter { $0.use == .redeemed || $0.use == .retired }.map(\.range).merged
     }
@@ -19,7 +19,7 @@ extension V1.Certificate {
 
 extension ClosedRange<UInt64> {
     /// `501` or `501..504`
-    var serialText: String {
+    package var serialText: String {
         lowerBound == upperBound ? "\(lowerBound)" : "\(lowerBound)..\(upperBound)"
     }
 }

@@ -1,0 +1,201 @@
+package import Client
+import Ledger
+package import LedgerSchema
+package import Localization
+package import Primitives
+import Wire
+
+/// A step at the registry as its account sees it, who also knows whether the buyer has paid.
+package struct RegistryStep: Sendable {
+    package var task: V1.RegistryTask
+    /// The sale whose payment the step waits for.
+    package var unpaidSale: LogIndex?
+
+    package init(_ task: V1.RegistryTask) { self.task = task }
+
+    package var obstacle: Phrase? {
+        unpaidSale.map {
+            Phrase("This waits until sale {number} is invoiced and paid.", ["number": $0.urlText])
+        }
+    }
+
+    package var json: CanonicalJSON {
+        func entry(_ index: LogIndex?) -> CanonicalJSON {
+            index.map { .unsigned($0.rawValue) } ?? .null
+        }
+        return [
+            "step": .string("\(task.step)"), "account": .string("\(task.account)"),
+            "eacs": .string(task.range.shortName),
+            "party": task.party.map { .string("\($0)") } ?? .null,
+            "tradeAccount": task.tradeAccount.map { .string($0) } ?? .null,
+            "redemption": entry(task.redemption), "document": entry(task.document),
+            "unpaidSale": entry(unpaidSale),
+        ]
+    }
+}
+
+extension V1.RegistryTask {
+    /// Whether it gives certificates to another account, which should have paid for them.
+    package var needsPayment: Bool { [.transfer, .redeem].contains(step) && party != account }
+}
+
+extension RequestReader {
+    mutating func certificates() -> [DRECRange]? {
+        optional(.certificates, Phrase("Enter whole certificates, such as EAC104-2026-1..4.")) {
+            text in
+            let ranges: [DRECRange?] = text.split(whereSeparator: ",; ".contains).map {
+                DRECRange($0)
+            }
+            return ranges.isEmpty || ranges.contains { $0?.eacs == nil }
+                ? nil : ranges.compactMap(\.self).merged
+        }
+    }
+}
+
+/// Requests for certificates, and the steps at their registry.
+extension Business {
+    package func registrySteps() async throws -> [RegistryStep] {
+        let tasks: [V1.RegistryTask] = try await client.registryTasks(of: account)
+        guard tasks.contains(where: \.needsPayment) else { return tasks.map(RegistryStep.init) }
+        let unpaid: [(sale: LogIndex, ranges: [DRECRange])]
+        do {
+            unpaid = try await unpaidSales(among: tasks.map(\.range).merged)
+        } catch let error as UnreadableDocument where error.status == .forbidden {
+            // These steps are for a user who can read the sales.
+            return tasks.filter { !$0.needsPayment }.map(RegistryStep.init)
+        }
+        return tasks.flatMap { task in
+            guard task.needsPayment else { return [RegistryStep(task)] }
+            return task.range.split(atEndsOf: unpaid.flatMap(\.ranges)).map { part in
+                var step: RegistryStep = .init(task)
+                step.task.range = part
+                step.unpaidSale = unpaid.first { !$0.ranges.intersecting([part]).isEmpty }?.sale
+                return step
+            }
+        }
+    }
+
+    private func unpaidSales(among wanted: [DRECRange]) async throws -> [(
+        sale: LogIndex, ranges: [DRECRange]
+    )] {
+        var found: [(sale: LogIndex, ranges: [DRECRange])] = []
+        for deal in try await deals() where deal.seller == account {
+            var open: [DRECRange] = []
+            if deal.stage == .delivered, deal.invoices.isEmpty || !deal.account.payable.isEmpty {
+                open = try await ranges(of: deal)
+            } else if deal.stage == .agreed, let terms = deal.terms, let entry = terms.reservation,
+                terms.hasIRECs || !deal.account.payable.isEmpty
+            {
+                let pools: [PoolID] = try await client.get(.reservation(entry)).projects
+                let paid: [DRECRange] = deal.validInvoices.filter { !$0.isOpen }.flatMap {
+                    $0.document.sale.serials.joined()
+                }.merged
+                open = wanted.filter { pools.contains($0.series.project) }.subtracting(paid)
+            }
+            if !open.isEmpty { found.append((deal.thread.number, open.touchedMegawattHours)) }
+        }
+        return found
+    }
+
+    /// A step ends its task, so repeating it sends nothing twice.
+    func finishStep(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
+        input.require(.certificates)
+        let ranges: [DRECRange] = input.certificates() ?? []
+        let note: String = input.words(.note)
+        try input.invalid.check()
+        let steps: [RegistryStep] = try await registrySteps().filter {
+            !$0.task.step.isRegistrars && !ranges.intersecting([$0.task.range]).isEmpty
+        }
+        guard let task = steps.first?.task,
+            ranges.subtracting(steps.map(\.task.range).merged).isEmpty
+        else {
+            throw ClientFailure.refused(
+                Phrase("You have no step to report for some of these certificates."),
+                advice: "See drec registry due --owner \(account).")
+        }
+        guard
+            steps.allSatisfy({
+                $0.task.step == task.step && (task.step == .apply || $0.task.party == task.party)
+            })
+        else {
+            throw ClientFailure.refused(
+                Phrase("These certificates have different steps. Report each by itself."))
+        }
+        if let obstacle = steps.compactMap(\.obstacle).first {
+            throw ClientFailure.refused(obstacle)
+        }
+        guard !task.step.needsFile || !files.isEmpty else {
+            throw InvalidRequest([.files: Phrase("Choose the file that the registry gave you.")])
+        }
+        var action: AnyAction = try await upload(
+            .registry, ["note": note], files: files, to: readers(of: task))
+        if case .commitDocument(var document) = action {
+            document.step = task.step
+            document.certificates = ranges.map { ProtoRange($0) }
+            action = .commitDocument(document)
+        }
+        let news: Phrase =
+            switch task.step {
+            case .apply, .redeem: Phrase("The file is sent to the registrar, who records it next.")
+            case .transfer: Phrase("The transfer is reported. Its recipient confirms it next.")
+            default: Phrase("It is on the ledger.")
+            }
+        return Outcome(number: try await submit(action), message: news)
+    }
+
+    private func readers(of task: V1.RegistryTask) async throws -> [AccountID] {
+        let party: [AccountID] = [task.party].compactMap(\.self)
+        guard ![.transfer, .confirm].contains(task.step) else { return party }
+        let registrars: [AccountID] =
+            try await client.all(.programmes).first { $0.number == task.programme }?.registrars
+            ?? []
+        guard !registrars.isEmpty else {
+            throw ClientFailure.refused(
+                Phrase("The programme has no registrar yet. Ask the initiative to name one."))
+        }
+        // Any one registrar can record the step. The statement is also the redeemer's.
+        return Array(
+            ((task.step == .redeem ? party : []) + registrars).prefix(LedgerLimits.documentReaders))
+    }
+
+    /// The ZIP file for an application that awaits this account.
+    package func registryFiles(of id: String, _ text: (RequestField) -> String?) async throws
+        -> [UInt8]
+    {
+        guard let range = DRECRange(id), range.eacs != nil,
+            try await client.registryTasks(of: account).contains(where: {
+                $0.step == .apply && $0.range.intersection(range) == range
+            })
+        else { throw UnreadableDocument(.unknown) }
+        var export: RegistryExport = .init(range, client)
+        export.facility = text(.facility)
+        export.tradeAccount = text(.tradeAccount)
+        export.key = signer.keys[0]
+        return try await export.archive()
+    }
+
+    func requestCertificates(_ input: inout RequestReader) async throws -> Outcome {
+        let number: UInt64 = try await programme(&input).number
+        input.require(.certificates)
+        let named: [DRECRange] = input.certificates() ?? []
+        try input.invalid.check()
+        let trading: Trading = .init(account, client)
+        let ranges: [DRECRange] = try await trading.dueRequests(programme: number).map(\.range)
+            .merged.intersecting(named)
+        guard !ranges.isEmpty else {
+            throw ClientFailure.refused(
+                Phrase("Name MWh of yours that are not requested yet, and whose month is over."))
+        }
+        var news: [Phrase] = [
+            Phrase(
+                "{certificates} requested. The facility’s owner applies at the registry next.",
+                ["certificates": PhraseValue.list(ranges.map { .text($0.shortName) })])
+        ]
+        if let warning = try await trading.mixingWarning(about: ranges) { news.append(warning) }
+        var entry: LogIndex = .init(0)
+        for range in ranges {
+            entry = try await submit(trading.action(for: RegistryRequest(range, programme: number)))
+        }
+        return Outcome(number: entry, message: Phrase(sentences: news))
+    }
+}
