@@ -94,7 +94,7 @@ def publish(seller):
     seller.look("editor")
     seller.attach("roof.jpg", photo())
     seller.click("Publish")
-    seller.sees("Kisumu Schools", "5.49 MWh", "stay <b>open</b>", "SDG 4", "Company papers checked")
+    seller.sees("Kisumu Schools", "5.49 MWh", "stay <b>open</b>", "SDG 4", "Company checked by")
     seller.look("projects")
 
 

@@ -22,6 +22,7 @@ enum RecordedAddresses {
         "/v1/accounts/{id}/fleet": ["A2"],
         "/v1/reviews/{id}": ["41"], "/v1/accounts/{id}/matching": ["A2"],
         "/v1/reservations/{id}": ["35", "38"], "/v1/reservations/{id}/months": ["35"],
+        "/v1/reservations/{id}/waiting": ["35"],
         "/v1/reservations/{id}/devices": ["35", "38"], "/v1/devices/{id}/reservations": ["D1"],
         "/v1/verifications/{id}": ["56"], "/v1/offers/{id}": ["65"],
         "/v1/offers/{id}/quote": ["65"],
@@ -65,7 +66,7 @@ enum RecordedAddresses {
         "starts": "request", "claimant": "other", "/v1/documents kind": "case",
         "/v1/sales status": "delivered", "/v1/threads ids": "75,79",
         "producer": "A2", "devices": "D1", "start": "0", "end": "1700000000", "document": "93",
-        "inspector": "A6", "ranges": "DREC101-2021-1..30",
+        "inspector": "A6", "irecs": "possible", "irec": "true", "ranges": "DREC101-2021-1..30",
     ]
 
     /// Not about the ledger, or asked in another way.
@@ -73,6 +74,7 @@ enum RecordedAddresses {
         "/livez", "/readyz", "/metrics", "/v1/operation", "/v1/profiles/{id}", "/log/checkpoint",
         "/v1/events", "/v1/search", "/v1/transactions/{id}", "/v1/transactions/{id}/bytes",
         "/v1/keys/{id}", "/v1/keys", "/v1/read-summaries", "/openapi.json", "/v1/files/{id}",
+        "/v1/invoice-numbers/{id}",
     ]
 
     /// What is found by an id that is a hash or a key.
