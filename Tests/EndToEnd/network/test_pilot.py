@@ -266,9 +266,10 @@ class Pilot(Consortium):
 
     def small_devices_earn_irecs(self):
         self.pass_days(days_to_february(self.today + datetime.timedelta(10)))
-        for attestor in self.auditor, self.metering:
-            self.approve(number_in(self.first.sign(f"attestor allow {attestor.split()[-1]}")), "south", "east")
+        proposals = [self.first.sign(f"attestor allow {one.split()[-1]}") for one in (self.auditor, self.metering)]
         self.pass_days(10)
+        for proposal in proposals:
+            self.approve(number_in(proposal), "east", "fifth")
         people = {"auditor": self.auditor, "metering": self.metering, "registrar": self.registrar}
         for name, kind in ("owner", "developer"), ("acme", "buyer"), ("beta", "buyer"):
             people[name] = self.register(kind, self.first, name)

@@ -39,7 +39,7 @@ def build(site):
     site.drec("sale", "accept", request, *invoice_options(), *seller)
     site.ledger.trade(site.node)
     site.finish("redemptions", {"kilowattHours": 150, "beneficiary": "School", "location": "KEN", "purpose": "Office",
-                                "period": "2025"}, "redemption")
+                                "period": "2025", "country": "KEN"}, "redemption")
     site.drec("device", "suspend", "D2", "--reason", "falseData", *initiative)
     return pages
 

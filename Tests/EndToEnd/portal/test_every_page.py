@@ -73,7 +73,7 @@ def test_every_role_reaches_translated_pages_in_few_requests(folder):
             for language, heading in (("fr-SN", "Vue d’ensemble"), ("es-MX", "Resumen"), ("sw", "Overview")):
                 assert f"<h1>{heading}</h1>" in client.ask("GET", "/my", headers={"Accept-Language": language})[2]
             found += faults(client)
-        assert found == []
+        assert not found, str(found)
     finally:
         demo.terminate()
         demo.wait(timeout=processes.PATIENCE)

@@ -203,7 +203,7 @@ def test_refusals_suspensions_and_cancellations():
     for sale in story.forward:
         run("owner", invoice.format(sale))
     shown = "".join(run("beta", f"sale show {sale}").stdout for sale in story.forward)
-    assert "EUR 40.00" in shown, shown
+    assert sorted(re.findall(r"(?m)^balance: (.*)", shown)) == ["20.00", "40.00"]
 
 
 def test_energy_can_wait_and_colleagues_cannot_share_an_invoice_number():

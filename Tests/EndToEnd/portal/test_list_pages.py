@@ -130,7 +130,8 @@ class ListTests(RunningNetwork):
             empty = dict.fromkeys(later if "countsFrom" in rows[0] else (), "")
             optional = ("review", "suspension", "recovery", "boundClaim", "restatements", "rate", "coverage",
                         "waitingWattHours", "grade", "recall", "replacedBy", "panelWatts",
-                        "approvedWatts", "pausedByRecall", "formerReviewer")
+                        "approvedWatts", "pausedByRecall", "formerReviewer", "declaration", "allowanceWattHours",
+                        "facilities", "approvalEndedByEntry")
             empty |= {column: "" for column in optional if column in rows[0]}
             for row, item in zip(rows[1:], items):
                 # A project's series are one cell, which keeps its released text.

@@ -33,7 +33,8 @@ OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{i
 #: They name D-RECs without a verdict: the history never changes, a selection has only available ones, and a double
 #: claim or a recall is itself the reason for a verdict. An inspection is about the energy at its draw.
 WITHOUT_STANDING = re.compile(
-    r"/v1/(accounts/\{id\}/(matching|transactions)|transactions|replacements|entries|blocks|doubles|recall|inspect)")
+    r"/v1/(accounts/\{id\}/(matching|transactions)|documents|"
+    r"transactions|replacements|entries|blocks|doubles|recall|inspect)")
 
 
 def serials(name):

@@ -66,7 +66,8 @@ import Testing
             let seen = try await ask(
                 route.replacingOccurrences(of: "{id}", with: id), of: .members)
             // Profiles, files and invoice numbers need a signed request.
-            let isSigned = ["/v1/profiles/", "/v1/files/", "/v1/invoice-numbers/"].contains(where: route.hasPrefix)
+            let isSigned = ["/v1/profiles/", "/v1/files/", "/v1/invoice-numbers/"].contains(
+                where: route.hasPrefix)
             let expected = isSigned ? [400, 401] : [400, 404]
             #expect(expected.contains(seen.status), "\(route) \(id): \(seen.status)")
             #expect(try seen.members()["code"] != "notFound")

@@ -72,7 +72,7 @@ import Verifier
         table["/v1/replacements"] = ("/v1/replacements?producer=A2", forAMoment)
         table["/v1/recall-plan"] = ("/v1/recall-plan?devices=D1", forAMoment)
         table["/v1/registry-tasks"] = ("/v1/registry-tasks", forAMoment)
-table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
+        table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
         for (kind, id) in [
             ("accounts", "A2"), ("devices", "D1"), ("projects", "P101"),
             ("drecs", "DREC101-2021-4"), ("documents", "12"), ("pages", "12"), ("sales", "13"),

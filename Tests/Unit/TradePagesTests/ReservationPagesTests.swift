@@ -42,13 +42,20 @@ import Workflows
                 "promised": .boolean(number == 2),
             ]
         }
-        return TradingNode(lists: [
-            "reservations": [reservation(7, of: buyer)], "reservations/7/devices": devices,
-            "transactions": [answer],
-            "reservations/7/months": [
-                ["month": "2026-05", "wattHours": 30_400, "lateWattHours": 0]
+        return TradingNode(
+            lists: [
+                "reservations": [reservation(7, of: buyer)], "reservations/7/devices": devices,
+                "transactions": [answer],
+                "reservations/7/months": [
+                    ["month": "2026-05", "wattHours": 30_400, "lateWattHours": 0]
+                ],
             ],
-        ], records: ["reservations/7/waiting": ["unapprovedDevices": 0, "unapprovedWattHours": 0, "pausedWattHours": 0, "uncoveredWattHours": 0]])
+            records: [
+                "reservations/7/waiting": [
+                    "unapprovedDevices": 0, "unapprovedWattHours": 0, "pausedWattHours": 0,
+                    "uncoveredWattHours": 0,
+                ]
+            ])
     }
 
     private func load(_ trading: Trading, _ values: FormValues) async throws -> ReservationModel? {

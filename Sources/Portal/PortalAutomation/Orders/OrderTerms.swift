@@ -71,7 +71,8 @@ extension OrderTerms: Codable {
         var order: MonthlyOrder = .init(
             destination, percent: number(stored.share) ?? 100, maximum: number(stored.most),
             origin: origin)
-        order.takesAnyYear = stored.anyYear == "yes"
+        // Orders from before 0.12.0 were placed for energy of any year, and keep their terms.
+        order.takesAnyYear = stored.deed == Stored.redeem && stored.anyYear != "no"
         self = .move(order)
     }
 
@@ -91,7 +92,7 @@ extension OrderTerms: Codable {
             case .transfer(let recipient):
                 stored = Stored(deed: Stored.transfer, to: recipient.text)
             }
-            stored.anyYear = order.takesAnyYear ? "yes" : nil
+            if stored.deed == Stored.redeem, !order.takesAnyYear { stored.anyYear = "no" }
             stored.share = "\(order.percent)"
             stored.most = order.maximum.map { "\($0)" }
             stored.made = order.origin.country?.description

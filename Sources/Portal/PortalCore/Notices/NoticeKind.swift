@@ -60,10 +60,16 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             self.path = path
         }
 
-fileprivate static var registryStep: Rule { .init(.trading, [.trading, .attesting], .singleUntilMany, .registryCertificates) }
-fileprivate static var holdings: Rule { .init(.trading, .trading, .summed, .certificates) }
-fileprivate static var standing: Rule { .init(.security, [.trading, .attesting], .summed, .certificates) }
-fileprivate static var applicationAnswer: Rule { .init(.administration, .all, .single, .overview) }
+        fileprivate static var registryStep: Rule {
+            .init(.trading, [.trading, .attesting], .singleUntilMany, .registryCertificates)
+        }
+        fileprivate static var holdings: Rule { .init(.trading, .trading, .summed, .certificates) }
+        fileprivate static var standing: Rule {
+            .init(.security, [.trading, .attesting], .summed, .certificates)
+        }
+        fileprivate static var applicationAnswer: Rule {
+            .init(.administration, .all, .single, .overview)
+        }
     }
 
     package var rule: Rule {
@@ -90,13 +96,13 @@ fileprivate static var applicationAnswer: Rule { .init(.administration, .all, .s
         case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
             Rule(.security, .trading, .summed, .certificates)
         case .certificatesDoubted, .certificatesCleared: .standing
-case .certificatesRecalled, .recallUpheld, .recallDismissed, .certificatesReplaced,
+        case .certificatesRecalled, .recallUpheld, .recallDismissed, .certificatesReplaced,
             .replacementsOwed:
             Rule(.security, [.trading, .attesting], .summed, .recalls)
         case .recallOpened, .recallAppealed: Rule(.security, .admin, .summed, .recalls)
         case .certificatesReceived, .registryIssued, .registryRefused: .holdings
-case .registryStep, .registryReminder: .registryStep
-case .issuedAsDeclared: Rule(.readings, [.devices, .metering], .summed, .papers)
+        case .registryStep, .registryReminder: .registryStep
+        case .issuedAsDeclared: Rule(.readings, [.devices, .metering], .summed, .papers)
         case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)
         case .certificatesSold, .unitsReceived: Rule(.trading, .trading, .summed, .market)
         case .orderDone, .orderFailed: Rule(.trading, .trading, .single, .orders)
@@ -117,11 +123,12 @@ case .issuedAsDeclared: Rule(.readings, [.devices, .metering], .summed, .papers)
         case .registryRequestsWaiting: Rule(.oversight, .attesting, .single, .registry)
         case .applicationReceived: Rule(.administration, .admin, .summed, .clients)
         case .applicationAccepted, .applicationDeclined: .applicationAnswer
-case .tokenExpiring: Rule(.administration, .admin, .single, .people)
+        case .tokenExpiring: Rule(.administration, .admin, .single, .people)
         case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
         case .proposalMade, .votingOpen, .suspendedAlone, .accountPending:
             Rule(.administration, .admin, .summed, .network)
-        case .authorityChangeProposed, .networkStalled, .networkResumed, .megawattApproved, .registrarSilent:
+        case .authorityChangeProposed, .networkStalled, .networkResumed, .megawattApproved,
+            .registrarSilent:
             Rule(.administration, .admin, .single, .network)
         }
     }

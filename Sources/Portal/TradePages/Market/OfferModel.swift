@@ -34,10 +34,14 @@ struct OfferModel: Sendable {
         band = try await client.priceBand(of: offer)
         isOwn = offer.seller == trading.account
         hasExpired = offer.until < trading.now
-        let accounts: [AccountID: V1.Account] = try await client.accounts([offer.seller, project.owner])
-guard let seller = accounts[offer.seller], let owner = accounts[project.owner] else { return nil }
-self.seller = seller
-self.owner = owner
+        let accounts: [AccountID: V1.Account] = try await client.accounts([
+            offer.seller, project.owner,
+        ])
+        guard let seller = accounts[offer.seller], let owner = accounts[project.owner] else {
+            return nil
+        }
+        self.seller = seller
+        self.owner = owner
         if let reviewer = seller.review?.reviewer {
             checkedBy = try await client.names(of: [reviewer])[reviewer]
         }

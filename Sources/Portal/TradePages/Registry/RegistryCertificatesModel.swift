@@ -38,7 +38,6 @@ struct RegistryCertificatesModel {
         let client = trading.client
         let account = trading.account
         now = trading.now
-        deadlines = try await client.evidentDeadlines(of: account, at: trading.now)
         let location = ListLocation(
             path: .registryCertificates, values: values, filters: ["vintage"])
         // Rows join neighbouring lots, which needs the node's order.
@@ -60,13 +59,15 @@ struct RegistryCertificatesModel {
             .sorted { ($1.vintage, $0) < ($0.vintage, $1) }
         dueSeries = SeriesID(values["due"]) ?? candidates.first
         let own = Dictionary(facilities.items.map { ($0.id, $0) }) { first, _ in first }
-        let others = series.union([dueSeries].compactMap(\.self)).map(\.project).filter {
-            own[$0] == nil
-        }
-        projects = try await own.merging(client.projects(others)) { first, _ in first }
+        let needed: [PoolID] = series.union([dueSeries].compactMap(\.self)).map(\.project)
+        projects = try await client.projects(needed, adding: own)
+        let programmes: [V1.Programme] = try await client.all(.programmes)
+        deadlines = try await client.evidentDeadlines(
+            of: account, at: trading.now, loaded: (programmes, projects))
         if let dueSeries, let pool = projects[dueSeries.project] {
             due = try await DueCertificates(
-                of: account, series: dueSeries, programme: pool.programme, at: trading.now, client
+                of: account, series: dueSeries, programme: pool.programme, at: trading.now,
+                loaded: (programmes, projects), client
             ).runs
         }
     }

@@ -42,13 +42,18 @@ package struct DueCertificates {
     ///   - series: nil for all.
     ///   - number: the programme; nil for all.
     ///   - time: when the periods must be over.
+    ///   - loaded: all programmes, and some pools, if the caller has them.
     package init(
         of owner: AccountID?, series: SeriesID? = nil, programme number: UInt64?,
-        at time: Timestamp, _ client: NodeClient
+        at time: Timestamp,
+        loaded: (programmes: [V1.Programme], pools: [PoolID: V1.Project])? = nil,
+        _ client: NodeClient
     ) async throws {
         self.client = client
         self.time = time
-        programmes = try await client.all(.programmes).filter {
+        let all: [V1.Programme] =
+            if let loaded { loaded.programmes } else { try await client.all(.programmes) }
+        programmes = all.filter {
             number == nil || $0.number == number
         }
         guard !programmes.isEmpty else {
@@ -58,7 +63,8 @@ package struct DueCertificates {
         let held = try await DueCertificates.held(by: owner, in: series, client).filter {
             $0.range.count >= WattHours.drecsPerEAC
         }
-        projects = try await client.projects(held.map(\.range.series.project))
+        projects = try await client.projects(
+            held.map(\.range.series.project), adding: loaded?.pools ?? [:])
         for (range, owner) in held {
             let size = WattHours.drecsPerEAC
             let first = (range.first.rawValue + size - 2) / size + 1

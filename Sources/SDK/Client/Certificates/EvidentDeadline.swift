@@ -71,10 +71,13 @@ extension NodeClient {
     /// Pages and reminders cannot afford a fleet's readings, so it reads one page of lots, and does
     /// not know the half-year of their energy. ``DueCertificates`` does.
     package func evidentDeadlines(
-        of account: AccountID, at now: Timestamp
+        of account: AccountID, at now: Timestamp,
+        loaded: (programmes: [V1.Programme], pools: [PoolID: V1.Project])? = nil
     ) async throws -> [EvidentDeadline] {
         let deadlines = EvidentDeadline.upcoming(at: now)
-        let programmes: [V1.Programme] = try await all(.programmes).filter {
+        let listed: [V1.Programme] =
+            if let loaded { loaded.programmes } else { try await all(.programmes) }
+        let programmes: [V1.Programme] = listed.filter {
             $0.isAtEvident && DueCertificates.issuesByPeriod($0)
         }
         guard !programmes.isEmpty, let vintage = deadlines.first?.vintage else { return [] }
@@ -84,7 +87,8 @@ extension NodeClient {
             held[part.range.series.project, default: 0] += part.range.count
         }
         let enough = held.filter { $0.value >= WattHours.drecsPerEAC || lots.next != nil }
-        let found = try await projects(enough.keys.sorted()).values
+        let found = try await projects(enough.keys.sorted(), adding: loaded?.pools ?? [:]).values
+            .filter { enough[$0.id] != nil }
         return programmes.contains { found.contains(where: $0.accepts) } ? deadlines : []
     }
 }

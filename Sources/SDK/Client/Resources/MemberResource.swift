@@ -19,7 +19,7 @@ enum MemberResource {
 
     static func file(_ hash: Digest) -> String { "/v1/files/\(hash)" }
     static func invoiceNumber(_ hash: Digest) -> String { "/v1/invoice-numbers/\(hash)" }
-static func profile(_ root: Digest) -> String { "\(profiles)/\(root)" }
+    static func profile(_ root: Digest) -> String { "\(profiles)/\(root)" }
     static func erasure(of root: Digest) -> String { profile(root) + "/erase" }
 }
 

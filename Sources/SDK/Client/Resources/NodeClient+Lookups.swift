@@ -10,6 +10,13 @@ extension NodeClient {
         try await lookUp(ids, in: .devices(), by: \.id) { .device($0) }
     }
 
+    /// The pools that are already loaded, and the missing ones.
+    package func projects(_ ids: [PoolID], adding loaded: [PoolID: V1.Project]) async throws
+        -> [PoolID: V1.Project]
+    {
+        try await loaded.merging(projects(ids.filter { loaded[$0] == nil })) { first, _ in first }
+    }
+
     package func projects(_ ids: some Sequence<PoolID>) async throws -> [PoolID: V1.Project] {
         try await lookUp(ids, in: .projects(), by: \.id) { .project($0) }
     }

@@ -4,7 +4,7 @@ import SwiftProtobuf
 import Wire
 
 extension RecordedHistory {
-    /// A reason for the change of the authorities that is still open, and an owner's statements.
+    /// A reason for the change of the authorities that is still open, and statements for I-RECs.
     mutating func commentOnProposal() throws {
         try useRules(10)
         var comment = ProtoCommentOnProposal()
@@ -13,6 +13,9 @@ extension RecordedHistory {
         try apply(.commentOnProposal(comment), as: Self.initiative, by: "initiative")
         try apply(
             SampleNetwork.declaration(tradeAccount: "T-1"), as: Self.initiative, by: "initiative")
+        try apply(
+            SampleNetwork.report(.apply, of: SampleNetwork.range(1, 1_000), to: []),
+            as: Self.initiative, by: "initiative")
         try apply(.waiveAllowance(.init()), as: Self.initiative, by: "initiative")
     }
 }

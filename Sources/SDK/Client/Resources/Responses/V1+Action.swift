@@ -51,7 +51,7 @@ extension V1 {
         case buy(Buy)
         case setRate(Quote)
         case commentOnProposal(CommentOnProposal)
-        case declare(Declaration)
+        case declare(Declare)
         case waiveAllowance
         case transferUnits(TransferUnits)
         case extendOffer(ExtendOffer)

@@ -11,6 +11,13 @@ extension V1 {
         package let tradeAccount: String?
     }
 
+    /// The statements that one entry changes.
+    package struct Declare: Response {
+        package let ownAttributes: Bool?
+        package let notTraded: Bool?
+        package let tradeAccount: String?
+    }
+
     /// The facility of a device from a time on.
     package struct FacilityTie: Response {
         package let from: Timestamp

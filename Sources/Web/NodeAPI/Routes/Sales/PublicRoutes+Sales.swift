@@ -53,7 +53,7 @@ extension PublicRoutes {
             return try await gateway.market?.registryTasks(of: account) ?? []
         }
         addMarket(to: &table)
-addSupply(to: &table)
+        addSupply(to: &table)
         addRecalls(to: &table)
         addInspections(to: &table)
     }
@@ -91,10 +91,10 @@ addSupply(to: &table)
                 throw Problem.unknown("photo", hash.hex)
             }
         }
-        }
+    }
 
-private func addSupply(to table: inout RouteTable) {
-table.read(
+    private func addSupply(to table: inout RouteTable) {
+        table.read(
             "/v1/accounts/{id}/supply", "Its D-RECs that can go into escrow, by page and origin.",
             as: SupplyQuery.answer, id: .account,
             taking: Set(OriginFilter.names + ["page", "sale", "without", "irecs"])
