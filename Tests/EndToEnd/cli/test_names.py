@@ -148,7 +148,7 @@ class ValueTests(RunningNetwork):
         self.drec("write-off", "2kWh", "--reason", "voluntary", *self.buyer, says="2 kWh written off")
         self.drec("lot", "list", "--status", "written-off", says="DREC101-2025-1..2  2 kWh  A3  written-off")
         assign = ("pool", "assign", "P101", "--devices", device, "--from", "2026-01-01", *self.developer)
-        self.drec(*assign, code=REFUSED, says="not an attested pool")
+        self.drec(*assign, code=REFUSED, says="drec pool open")
         _, auditor = self.register("auditor")
         recall = ("recall", "open", device, "--from", "2024-06-02", "--through", "2024-06-02", "--note", "Gone")
         self.drec(*recall, *auditor, code=REFUSED, says="no whole certificate")

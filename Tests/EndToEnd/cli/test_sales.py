@@ -48,7 +48,7 @@ class SaleTests(SalesNetwork):
 
         sale = self.number("sale", "accept", request, *invoice_options(), *seller)
         ranges = self.ask(f"/v1/sales/{sale}")["ranges"]
-        self.assertEqual([one.split("-")[-1] for one in ranges], ["1..3200", "4001..5800"])
+        self.assertEqual([one.split("-")[-1] for one in ranges], ["1..3000", "4001..6000"])
         shown = self.json("sale", "show", sale, *buyer)
         self.assertEqual((shown["invoices"][0]["total"], shown["warnings"]), ("122.50", []))
         self.drec("sale", "paid", sale, *buyer)
