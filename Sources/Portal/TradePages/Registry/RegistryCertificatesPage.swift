@@ -16,7 +16,10 @@ struct RegistryCertificatesPage: VisitorPage {
     func page(_ form: FormState) async throws -> PortalAnswer {
         let model = try await RegistryCertificatesModel(trading, form.values)
         var view: RegistryCertificatesView = .init(model: model, mayTrade: isTrader, form: form)
-        view.steps = try await RegistryStepsView(business, form).html
+        // A user who has chosen a series wants its due MWh first.
+        if form.values.filled("due") == nil {
+            view.steps = try await RegistryStepsView(business, form).html
+        }
         view.generates = visitor.generates
         return .page(view.page)
     }
