@@ -568,7 +568,7 @@ package.targets += [
         "VerifierTests",
         uses: [
             "CSodium", "Ledger", "LedgerSchema", "Merkle", "Mutations", "Primitives", "Replica",
-            "SampleNetworks", "Store", "Verifier", "Wire", protobuf,
+            "SampleNetworks", "Store", "Verifier", "Wire", "Workflows", protobuf,
         ]),
     tests(
         "WorldTests",
