@@ -15,11 +15,14 @@ actor InvoiceNumbers {
     }
 
     private var books: [AccountID: Book] = [:]
-    private let lock: AsyncLock = .init()
+    /// One seller's first search must not hold up the others.
+    private var locks: [AccountID: AsyncLock] = [:]
 
     func messages(numbered number: Digest, of author: AccountID, in vault: DocumentVault)
         async throws -> (messages: [LogIndex], checkedBefore: UInt64)
     {
+        let lock: AsyncLock = locks[author, default: .init()]
+        locks[author] = lock
         try await lock.run { try await update(author, in: vault) }
         let book: Book = books[author, default: Book()]
         return ([book.numbers[number]].compactMap(\.self) + book.unread.map(\.number), book.end)
