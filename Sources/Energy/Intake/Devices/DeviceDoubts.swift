@@ -19,10 +19,12 @@ enum DeviceDoubts {
                 details.kind == .lantern
                     ? Phrase("A lantern of {size} kW is unlikely.", ["size": written])
                     : Phrase("A home system of {size} kW is unlikely.", ["size": written]))
-            doubts.append(
-                Phrase(
-                    "If it has {size} W, write {kilowatts}.",
-                    ["size": written, "kilowatts": (details.capacityWatts / 1_000).thousandth]))
+            if details.capacityWatts >= 1_000 {
+                doubts.append(
+                    Phrase(
+                        "If it has {size} W, write {kilowatts}.",
+                        ["size": written, "kilowatts": (details.capacityWatts / 1_000).thousandth]))
+            }
         }
         let (north, east) = (Int(details.latitudeE2), Int(details.longitudeE2))
         guard let country = Country.named(details.country),
