@@ -58,6 +58,7 @@ extension AnyAction {
         case .commentOnProposal(let action): AuthorityActions.comment.of(action)
         case .declare(let action): DeclarationActions.declare.of(action)
         case .waiveAllowance(let action): DeclarationActions.waiveAllowance.of(action)
+        case .changeSponsor(let action): AccountActions.changeSponsor.of(action)
         case .setRate(let action): MarketActions.setRate.of(action)
         case .transferUnits(let action): MarketActions.transfer.of(action)
         case .extendOffer(let action): MarketActions.extend.of(action)

@@ -1,5 +1,7 @@
 /// The named limits of rule L10. Sizes are bytes.
 package enum LedgerLimits {
+    /// The largest device that the papers of a product line cover (L81).
+    package static let productLineWatts: UInt64 = 500
     package static let transactionBytes = 256 * 1_024
     package static let blockBytes = 4 * 1_024 * 1_024
     package static let headerBytes = 1_024

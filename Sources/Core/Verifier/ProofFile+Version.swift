@@ -93,7 +93,8 @@ extension ProtoTransactionBody {
         case .reduceOffer: .fifth
         case .recall: .ninth
         case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
-            .recordClaim, .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance:
+            .recordClaim, .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance,
+            .changeSponsor:
             nil
         }
     }
@@ -127,7 +128,7 @@ extension ProtoTransactionBody {
         case .recall(let action):
             action.step == .open
                 ? .ownRole(.attesting) : action.step == .replace ? .role(.trading) : nil
-        case .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance: nil
+        case .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance, .changeSponsor: nil
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,

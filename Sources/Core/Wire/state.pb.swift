@@ -681,56 +681,96 @@ package nonisolated struct ProtoDeviceMonthValue: Sendable {
   package init() {}
 }
 
-package nonisolated struct ProtoBaselineValue: Sendable {
+package nonisolated struct ProtoBaselineValue: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// the meter's last counter, Wh
-  package var counter: UInt64 = 0
+  package var counter: UInt64 {
+    get {_storage._counter}
+    set {_uniqueStorage()._counter = newValue}
+  }
 
   /// seconds; 0 when there is none
-  package var counterAt: UInt64 = 0
+  package var counterAt: UInt64 {
+    get {_storage._counterAt}
+    set {_uniqueStorage()._counterAt = newValue}
+  }
 
   /// end of the last delta, seconds; 0 when there is none
-  package var deltaEnd: UInt64 = 0
+  package var deltaEnd: UInt64 {
+    get {_storage._deltaEnd}
+    set {_uniqueStorage()._deltaEnd = newValue}
+  }
 
   /// end of the latest assignment, seconds; 0: never reserved
-  package var assignedUntil: UInt64 = 0
+  package var assignedUntil: UInt64 {
+    get {_storage._assignedUntil}
+    set {_uniqueStorage()._assignedUntil = newValue}
+  }
 
   /// From rules 9 on:
   package var approval: ProtoDeviceApproval {
-    get {_approval ?? ProtoDeviceApproval()}
-    set {_approval = newValue}
+    get {_storage._approval ?? ProtoDeviceApproval()}
+    set {_uniqueStorage()._approval = newValue}
   }
   /// Returns true if `approval` has been explicitly set.
-  package var hasApproval: Bool {self._approval != nil}
+  package var hasApproval: Bool {_storage._approval != nil}
   /// Clears the value of `approval`. Subsequent reads from it will return its default value.
-  package mutating func clearApproval() {self._approval = nil}
+  package mutating func clearApproval() {_uniqueStorage()._approval = nil}
 
   /// recorded, and waiting to be issued
-  package var waitingWattHours: UInt64 = 0
+  package var waitingWattHours: UInt64 {
+    get {_storage._waitingWattHours}
+    set {_uniqueStorage()._waitingWattHours = newValue}
+  }
 
   /// From rules 10 on:
-  package var formerReviewer: UInt64 = 0
+  package var formerReviewer: UInt64 {
+    get {_storage._formerReviewer}
+    set {_uniqueStorage()._formerReviewer = newValue}
+  }
 
   /// log index of the approval that last ended a pause
-  package var resumed: UInt64 = 0
+  package var resumed: UInt64 {
+    get {_storage._resumed}
+    set {_uniqueStorage()._resumed = newValue}
+  }
 
   /// log index of the entry that last set former_reviewer
-  package var formerSince: UInt64 = 0
+  package var formerSince: UInt64 {
+    get {_storage._formerSince}
+    set {_uniqueStorage()._formerSince = newValue}
+  }
 
   /// the one who could not end that pause
-  package var excludedReviewer: UInt64 = 0
+  package var excludedReviewer: UInt64 {
+    get {_storage._excludedReviewer}
+    set {_uniqueStorage()._excludedReviewer = newValue}
+  }
 
   /// ascending by time
-  package var ties: [ProtoFacilityTie] = []
+  package var ties: [ProtoFacilityTie] {
+    get {_storage._ties}
+    set {_uniqueStorage()._ties = newValue}
+  }
+
+  /// for the time before the device moved
+  package var earlierApproval: ProtoDeviceApproval {
+    get {_storage._earlierApproval ?? ProtoDeviceApproval()}
+    set {_uniqueStorage()._earlierApproval = newValue}
+  }
+  /// Returns true if `earlierApproval` has been explicitly set.
+  package var hasEarlierApproval: Bool {_storage._earlierApproval != nil}
+  /// Clears the value of `earlierApproval`. Subsequent reads from it will return its default value.
+  package mutating func clearEarlierApproval() {_uniqueStorage()._earlierApproval = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _approval: ProtoDeviceApproval? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// The windows of a device that a reviewer's approval covers.
@@ -752,6 +792,9 @@ package nonisolated struct ProtoDeviceApproval: Sendable {
 
   /// rules 10: the peak power that was stated then
   package var panelWatts: UInt64 = 0
+
+  /// seconds; only an earlier approval has an end
+  package var until: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1834,6 +1877,9 @@ package nonisolated struct ProtoReviewValue: Sendable {
   /// seconds
   package var time: UInt64 = 0
 
+  /// rules 10: the papers were not about this very device
+  package var productLine: Bool = false
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2025,8 +2071,29 @@ package nonisolated struct ProtoDealingsValue: Sendable {
   /// seconds; after a dismissal
   package var barredUntil: UInt64 = 0
 
-  /// it has signed the producer's devices or readings
+  /// it has signed the producer's devices or readings, or taken it over
   package var acted: Bool = false
+
+  /// seconds; to become its sponsor
+  package var consentsUntil: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Of an account that has changed its sponsor. Its own leaf keeps the one that registered it.
+package nonisolated struct ProtoSponsorshipValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var sponsor: UInt64 = 0
+
+  package var former: UInt64 = 0
+
+  /// seconds
+  package var time: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2063,6 +2130,8 @@ package nonisolated struct ProtoDeclarationValue: Sendable {
   package var time: UInt64 = 0
 
   package var tradeAccount: String = String()
+
+  package var creditAddsUp: ProtoAnswer = .unspecified
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2485,83 +2554,146 @@ nonisolated extension ProtoDeviceMonthValue: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BaselineValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0\u{3}former_reviewer\0\u{1}resumed\0\u{3}former_since\0\u{3}excluded_reviewer\0\u{1}ties\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0\u{3}former_reviewer\0\u{1}resumed\0\u{3}former_since\0\u{3}excluded_reviewer\0\u{1}ties\0\u{3}earlier_approval\0")
+
+  fileprivate class _StorageClass {
+    var _counter: UInt64 = 0
+    var _counterAt: UInt64 = 0
+    var _deltaEnd: UInt64 = 0
+    var _assignedUntil: UInt64 = 0
+    var _approval: ProtoDeviceApproval? = nil
+    var _waitingWattHours: UInt64 = 0
+    var _formerReviewer: UInt64 = 0
+    var _resumed: UInt64 = 0
+    var _formerSince: UInt64 = 0
+    var _excludedReviewer: UInt64 = 0
+    var _ties: [ProtoFacilityTie] = []
+    var _earlierApproval: ProtoDeviceApproval? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _counter = source._counter
+      _counterAt = source._counterAt
+      _deltaEnd = source._deltaEnd
+      _assignedUntil = source._assignedUntil
+      _approval = source._approval
+      _waitingWattHours = source._waitingWattHours
+      _formerReviewer = source._formerReviewer
+      _resumed = source._resumed
+      _formerSince = source._formerSince
+      _excludedReviewer = source._excludedReviewer
+      _ties = source._ties
+      _earlierApproval = source._earlierApproval
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.counter) }()
-      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.counterAt) }()
-      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.deltaEnd) }()
-      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.assignedUntil) }()
-      case 5: try { try decoder.decodeSingularMessageField(value: &self._approval) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.waitingWattHours) }()
-      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.formerReviewer) }()
-      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.resumed) }()
-      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.formerSince) }()
-      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.excludedReviewer) }()
-      case 11: try { try decoder.decodeRepeatedMessageField(value: &self.ties) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._counter) }()
+        case 2: try { try decoder.decodeSingularUInt64Field(value: &_storage._counterAt) }()
+        case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._deltaEnd) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._assignedUntil) }()
+        case 5: try { try decoder.decodeSingularMessageField(value: &_storage._approval) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._waitingWattHours) }()
+        case 7: try { try decoder.decodeSingularUInt64Field(value: &_storage._formerReviewer) }()
+        case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._resumed) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._formerSince) }()
+        case 10: try { try decoder.decodeSingularUInt64Field(value: &_storage._excludedReviewer) }()
+        case 11: try { try decoder.decodeRepeatedMessageField(value: &_storage._ties) }()
+        case 12: try { try decoder.decodeSingularMessageField(value: &_storage._earlierApproval) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if self.counter != 0 {
-      try visitor.visitSingularUInt64Field(value: self.counter, fieldNumber: 1)
-    }
-    if self.counterAt != 0 {
-      try visitor.visitSingularUInt64Field(value: self.counterAt, fieldNumber: 2)
-    }
-    if self.deltaEnd != 0 {
-      try visitor.visitSingularUInt64Field(value: self.deltaEnd, fieldNumber: 3)
-    }
-    if self.assignedUntil != 0 {
-      try visitor.visitSingularUInt64Field(value: self.assignedUntil, fieldNumber: 4)
-    }
-    try { if let v = self._approval {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
-    } }()
-    if self.waitingWattHours != 0 {
-      try visitor.visitSingularUInt64Field(value: self.waitingWattHours, fieldNumber: 6)
-    }
-    if self.formerReviewer != 0 {
-      try visitor.visitSingularUInt64Field(value: self.formerReviewer, fieldNumber: 7)
-    }
-    if self.resumed != 0 {
-      try visitor.visitSingularUInt64Field(value: self.resumed, fieldNumber: 8)
-    }
-    if self.formerSince != 0 {
-      try visitor.visitSingularUInt64Field(value: self.formerSince, fieldNumber: 9)
-    }
-    if self.excludedReviewer != 0 {
-      try visitor.visitSingularUInt64Field(value: self.excludedReviewer, fieldNumber: 10)
-    }
-    if !self.ties.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.ties, fieldNumber: 11)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._counter != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._counter, fieldNumber: 1)
+      }
+      if _storage._counterAt != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._counterAt, fieldNumber: 2)
+      }
+      if _storage._deltaEnd != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._deltaEnd, fieldNumber: 3)
+      }
+      if _storage._assignedUntil != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._assignedUntil, fieldNumber: 4)
+      }
+      try { if let v = _storage._approval {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+      } }()
+      if _storage._waitingWattHours != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._waitingWattHours, fieldNumber: 6)
+      }
+      if _storage._formerReviewer != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._formerReviewer, fieldNumber: 7)
+      }
+      if _storage._resumed != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._resumed, fieldNumber: 8)
+      }
+      if _storage._formerSince != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._formerSince, fieldNumber: 9)
+      }
+      if _storage._excludedReviewer != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._excludedReviewer, fieldNumber: 10)
+      }
+      if !_storage._ties.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._ties, fieldNumber: 11)
+      }
+      try { if let v = _storage._earlierApproval {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoBaselineValue, rhs: ProtoBaselineValue) -> Bool {
-    if lhs.counter != rhs.counter {return false}
-    if lhs.counterAt != rhs.counterAt {return false}
-    if lhs.deltaEnd != rhs.deltaEnd {return false}
-    if lhs.assignedUntil != rhs.assignedUntil {return false}
-    if lhs._approval != rhs._approval {return false}
-    if lhs.waitingWattHours != rhs.waitingWattHours {return false}
-    if lhs.formerReviewer != rhs.formerReviewer {return false}
-    if lhs.resumed != rhs.resumed {return false}
-    if lhs.formerSince != rhs.formerSince {return false}
-    if lhs.excludedReviewer != rhs.excludedReviewer {return false}
-    if lhs.ties != rhs.ties {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._counter != rhs_storage._counter {return false}
+        if _storage._counterAt != rhs_storage._counterAt {return false}
+        if _storage._deltaEnd != rhs_storage._deltaEnd {return false}
+        if _storage._assignedUntil != rhs_storage._assignedUntil {return false}
+        if _storage._approval != rhs_storage._approval {return false}
+        if _storage._waitingWattHours != rhs_storage._waitingWattHours {return false}
+        if _storage._formerReviewer != rhs_storage._formerReviewer {return false}
+        if _storage._resumed != rhs_storage._resumed {return false}
+        if _storage._formerSince != rhs_storage._formerSince {return false}
+        if _storage._excludedReviewer != rhs_storage._excludedReviewer {return false}
+        if _storage._ties != rhs_storage._ties {return false}
+        if _storage._earlierApproval != rhs_storage._earlierApproval {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2569,7 +2701,7 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DeviceApproval"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{3}first_day\0\u{1}watts\0\u{3}meter_checked\0\u{3}panel_watts\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{3}first_day\0\u{1}watts\0\u{3}meter_checked\0\u{3}panel_watts\0\u{1}until\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2582,6 +2714,7 @@ nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf.
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.watts) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.meterChecked) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.panelWatts) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.until) }()
       default: break
       }
     }
@@ -2603,6 +2736,9 @@ nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf.
     if self.panelWatts != 0 {
       try visitor.visitSingularUInt64Field(value: self.panelWatts, fieldNumber: 5)
     }
+    if self.until != 0 {
+      try visitor.visitSingularUInt64Field(value: self.until, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2612,6 +2748,7 @@ nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.watts != rhs.watts {return false}
     if lhs.meterChecked != rhs.meterChecked {return false}
     if lhs.panelWatts != rhs.panelWatts {return false}
+    if lhs.until != rhs.until {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4814,7 +4951,7 @@ nonisolated extension ProtoSaleValue: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension ProtoReviewValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReviewValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{1}document\0\u{1}entry\0\u{1}time\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{1}document\0\u{1}entry\0\u{1}time\0\u{3}product_line\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4826,6 +4963,7 @@ nonisolated extension ProtoReviewValue: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.productLine) }()
       default: break
       }
     }
@@ -4844,6 +4982,9 @@ nonisolated extension ProtoReviewValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.time != 0 {
       try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 4)
     }
+    if self.productLine != false {
+      try visitor.visitSingularBoolField(value: self.productLine, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4852,6 +4993,7 @@ nonisolated extension ProtoReviewValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.document != rhs.document {return false}
     if lhs.entry != rhs.entry {return false}
     if lhs.time != rhs.time {return false}
+    if lhs.productLine != rhs.productLine {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5181,7 +5323,7 @@ nonisolated extension ProtoRestrictionValue: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoDealingsValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DealingsValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}restricted\0\u{3}barred_until\0\u{1}acted\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}restricted\0\u{3}barred_until\0\u{1}acted\0\u{3}consents_until\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5192,6 +5334,7 @@ nonisolated extension ProtoDealingsValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.restricted) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.barredUntil) }()
       case 3: try { try decoder.decodeSingularBoolField(value: &self.acted) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.consentsUntil) }()
       default: break
       }
     }
@@ -5207,6 +5350,9 @@ nonisolated extension ProtoDealingsValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.acted != false {
       try visitor.visitSingularBoolField(value: self.acted, fieldNumber: 3)
     }
+    if self.consentsUntil != 0 {
+      try visitor.visitSingularUInt64Field(value: self.consentsUntil, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -5214,6 +5360,47 @@ nonisolated extension ProtoDealingsValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.restricted != rhs.restricted {return false}
     if lhs.barredUntil != rhs.barredUntil {return false}
     if lhs.acted != rhs.acted {return false}
+    if lhs.consentsUntil != rhs.consentsUntil {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSponsorshipValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SponsorshipValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sponsor\0\u{1}former\0\u{1}time\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.sponsor) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.former) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.sponsor != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sponsor, fieldNumber: 1)
+    }
+    if self.former != 0 {
+      try visitor.visitSingularUInt64Field(value: self.former, fieldNumber: 2)
+    }
+    if self.time != 0 {
+      try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSponsorshipValue, rhs: ProtoSponsorshipValue) -> Bool {
+    if lhs.sponsor != rhs.sponsor {return false}
+    if lhs.former != rhs.former {return false}
+    if lhs.time != rhs.time {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5256,7 +5443,7 @@ nonisolated extension ProtoFacilityTie: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoDeclarationValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DeclarationValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_attributes\0\u{3}not_traded\0\u{1}time\0\u{3}trade_account\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_attributes\0\u{3}not_traded\0\u{1}time\0\u{3}trade_account\0\u{3}credit_adds_up\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5268,6 +5455,7 @@ nonisolated extension ProtoDeclarationValue: SwiftProtobuf.Message, SwiftProtobu
       case 2: try { try decoder.decodeSingularEnumField(value: &self.notTraded) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.tradeAccount) }()
+      case 5: try { try decoder.decodeSingularEnumField(value: &self.creditAddsUp) }()
       default: break
       }
     }
@@ -5286,6 +5474,9 @@ nonisolated extension ProtoDeclarationValue: SwiftProtobuf.Message, SwiftProtobu
     if !self.tradeAccount.isEmpty {
       try visitor.visitSingularStringField(value: self.tradeAccount, fieldNumber: 4)
     }
+    if self.creditAddsUp != .unspecified {
+      try visitor.visitSingularEnumField(value: self.creditAddsUp, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -5294,6 +5485,7 @@ nonisolated extension ProtoDeclarationValue: SwiftProtobuf.Message, SwiftProtobu
     if lhs.notTraded != rhs.notTraded {return false}
     if lhs.time != rhs.time {return false}
     if lhs.tradeAccount != rhs.tradeAccount {return false}
+    if lhs.creditAddsUp != rhs.creditAddsUp {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -748,6 +748,9 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
 
   /// a step at a registry, with its file; from rules 10 on
   case registry // = 7
+
+  /// a client's share of its aggregator's sale; from rules 10 on
+  case share // = 8
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -764,6 +767,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     case 5: self = .case
     case 6: self = .claim
     case 7: self = .registry
+    case 8: self = .share
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -778,6 +782,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     case .case: return 5
     case .claim: return 6
     case .registry: return 7
+    case .share: return 8
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -792,6 +797,7 @@ package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterab
     .case,
     .claim,
     .registry,
+    .share,
   ]
 
 }
@@ -1568,6 +1574,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .waiveAllowance(newValue)}
   }
 
+  package var changeSponsor: ProtoChangeSponsor {
+    get {
+      if case .changeSponsor(let v)? = _storage._action {return v}
+      return ProtoChangeSponsor()
+    }
+    set {_uniqueStorage()._action = .changeSponsor(newValue)}
+  }
+
   /// Generation, 70 to 89.
   package var submitReads: ProtoSubmitReads {
     get {
@@ -1812,6 +1826,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case inspect(ProtoInspect)
     case declare(ProtoDeclare)
     case waiveAllowance(ProtoWaiveAllowance)
+    case changeSponsor(ProtoChangeSponsor)
     /// Generation, 70 to 89.
     case submitReads(ProtoSubmitReads)
     case submitEvidence(ProtoSubmitEvidence)
@@ -3557,6 +3572,10 @@ package nonisolated struct ProtoReviewDocument: Sendable {
   /// the reviewer has checked the meters' keys
   package var checkedMeters: Bool = false
 
+  /// From rules 10 on. If it is not 0, the papers describe a product line, and the devices may be newer
+  /// than they are. Each has at most 500 W, and has not changed from this log index on.
+  package var seenBefore: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -3859,6 +3878,9 @@ package nonisolated struct ProtoDeclare: Sendable {
   /// its account at the registry; "none" removes it
   package var tradeAccount: String = String()
 
+  /// its customers keep their unused days when they pay early
+  package var creditAddsUp: ProtoAnswer = .unspecified
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -3870,6 +3892,24 @@ package nonisolated struct ProtoWaiveAllowance: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// The new sponsor consents by naming the client. Within 30 days the client then names both sponsors.
+/// From rules 10 on.
+package nonisolated struct ProtoChangeSponsor: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var client: UInt64 = 0
+
+  package var former: UInt64 = 0
+
+  package var sponsor: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3933,7 +3973,7 @@ nonisolated extension ProtoRevocationReason: SwiftProtobuf._ProtoNameProviding {
 }
 
 nonisolated extension ProtoDocumentKind: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DOCUMENT_KIND_UNSPECIFIED\0\u{1}DOCUMENT_KIND_PAGE\0\u{1}DOCUMENT_KIND_EVIDENCE\0\u{1}DOCUMENT_KIND_REQUEST\0\u{1}DOCUMENT_KIND_MESSAGE\0\u{1}DOCUMENT_KIND_CASE\0\u{1}DOCUMENT_KIND_CLAIM\0\u{1}DOCUMENT_KIND_REGISTRY\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DOCUMENT_KIND_UNSPECIFIED\0\u{1}DOCUMENT_KIND_PAGE\0\u{1}DOCUMENT_KIND_EVIDENCE\0\u{1}DOCUMENT_KIND_REQUEST\0\u{1}DOCUMENT_KIND_MESSAGE\0\u{1}DOCUMENT_KIND_CASE\0\u{1}DOCUMENT_KIND_CLAIM\0\u{1}DOCUMENT_KIND_REGISTRY\0\u{1}DOCUMENT_KIND_SHARE\0")
 }
 
 nonisolated extension ProtoSuspensionReason: SwiftProtobuf._ProtoNameProviding {
@@ -4014,7 +4054,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{3}comment_on_proposal\0\u{4}\u{9}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{1}declare\0\u{3}waive_allowance\0\u{4}\u{a}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{3}comment_on_proposal\0\u{4}\u{9}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{1}declare\0\u{3}waive_allowance\0\u{3}change_sponsor\0\u{4}\u{9}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -4539,6 +4579,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
             _storage._action = .waiveAllowance(v)
           }
         }()
+        case 61: try {
+          var v: ProtoChangeSponsor?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .changeSponsor(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .changeSponsor(v)
+          }
+        }()
         case 70: try {
           var v: ProtoSubmitReads?
           var hadOneofValue = false
@@ -5044,6 +5097,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .waiveAllowance?: try {
         guard case .waiveAllowance(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 60)
+      }()
+      case .changeSponsor?: try {
+        guard case .changeSponsor(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 61)
       }()
       case .submitReads?: try {
         guard case .submitReads(let v)? = _storage._action else { preconditionFailure() }
@@ -8641,7 +8698,7 @@ nonisolated extension ProtoCommitDocument: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReviewDocument"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}commitment\0\u{1}account\0\u{1}devices\0\u{1}revoke\0\u{3}first_day\0\u{3}checked_meters\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}commitment\0\u{1}account\0\u{1}devices\0\u{1}revoke\0\u{3}first_day\0\u{3}checked_meters\0\u{3}seen_before\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -8656,6 +8713,7 @@ nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf.
       case 5: try { try decoder.decodeSingularBoolField(value: &self.revoke) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.firstDay) }()
       case 7: try { try decoder.decodeSingularBoolField(value: &self.checkedMeters) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.seenBefore) }()
       default: break
       }
     }
@@ -8683,6 +8741,9 @@ nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if self.checkedMeters != false {
       try visitor.visitSingularBoolField(value: self.checkedMeters, fieldNumber: 7)
     }
+    if self.seenBefore != 0 {
+      try visitor.visitSingularUInt64Field(value: self.seenBefore, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -8694,6 +8755,7 @@ nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.revoke != rhs.revoke {return false}
     if lhs.firstDay != rhs.firstDay {return false}
     if lhs.checkedMeters != rhs.checkedMeters {return false}
+    if lhs.seenBefore != rhs.seenBefore {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -9254,7 +9316,7 @@ nonisolated extension ProtoTransactions: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoDeclare: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Declare"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_attributes\0\u{3}not_traded\0\u{3}trade_account\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_attributes\0\u{3}not_traded\0\u{3}trade_account\0\u{3}credit_adds_up\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -9265,6 +9327,7 @@ nonisolated extension ProtoDeclare: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 1: try { try decoder.decodeSingularEnumField(value: &self.ownAttributes) }()
       case 2: try { try decoder.decodeSingularEnumField(value: &self.notTraded) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.tradeAccount) }()
+      case 4: try { try decoder.decodeSingularEnumField(value: &self.creditAddsUp) }()
       default: break
       }
     }
@@ -9280,6 +9343,9 @@ nonisolated extension ProtoDeclare: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if !self.tradeAccount.isEmpty {
       try visitor.visitSingularStringField(value: self.tradeAccount, fieldNumber: 3)
     }
+    if self.creditAddsUp != .unspecified {
+      try visitor.visitSingularEnumField(value: self.creditAddsUp, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -9287,6 +9353,7 @@ nonisolated extension ProtoDeclare: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.ownAttributes != rhs.ownAttributes {return false}
     if lhs.notTraded != rhs.notTraded {return false}
     if lhs.tradeAccount != rhs.tradeAccount {return false}
+    if lhs.creditAddsUp != rhs.creditAddsUp {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -9306,6 +9373,46 @@ nonisolated extension ProtoWaiveAllowance: SwiftProtobuf.Message, SwiftProtobuf.
   }
 
   package static func ==(lhs: ProtoWaiveAllowance, rhs: ProtoWaiveAllowance) -> Bool {
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoChangeSponsor: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ChangeSponsor"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}client\0\u{1}former\0\u{1}sponsor\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.client) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.former) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.sponsor) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.client != 0 {
+      try visitor.visitSingularUInt64Field(value: self.client, fieldNumber: 1)
+    }
+    if self.former != 0 {
+      try visitor.visitSingularUInt64Field(value: self.former, fieldNumber: 2)
+    }
+    if self.sponsor != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sponsor, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoChangeSponsor, rhs: ProtoChangeSponsor) -> Bool {
+    if lhs.client != rhs.client {return false}
+    if lhs.former != rhs.former {return false}
+    if lhs.sponsor != rhs.sponsor {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -54,6 +54,8 @@ package struct PortalServices: Service {
         scheduler.add(RunConnections(connections))
         scheduler.add(IssueReleased(context))
         scheduler.add(RunOrders(context))
+        scheduler.add(ApproveProductLines(context))
+        scheduler.add(RecordPayments(context))
         scheduler.add(claims)
         scheduler.add(ScreenFleet(context: context, children: children))
         scheduler.add(erasures)

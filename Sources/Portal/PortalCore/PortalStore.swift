@@ -15,7 +15,7 @@ package struct PortalStore: Sendable {
     package let path: String
 
     /// Opens the file, and creates it where it is missing.
-    init(path: String, clock: WallClock, shares: ShareBook = ShareBook()) throws {
+    package init(path: String, clock: WallClock, shares: ShareBook = ShareBook()) throws {
         self.path = path
         self.shares = shares
         self.clock = clock

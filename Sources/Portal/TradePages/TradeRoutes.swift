@@ -93,7 +93,7 @@ package struct TradeRoutes: Sendable {
             try await SalesPage(visit: $0).change(invoice: $0.number, $1)
         }
         router.get(.earnings) {
-            try await SalesPage(visit: $0).earnings(asFile: $0.values["format"] == "csv")
+            try await SalesPage(visit: $0).earnings(format: $0.values["format"])
         }
         router.get(.attachment.route) {
             let file: DocumentFile = try await SalesPage(visit: $0).business.file(

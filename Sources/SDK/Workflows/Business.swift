@@ -46,7 +46,12 @@ package struct Business: Sendable {
     package func perform(
         _ procedure: Procedure, _ text: @escaping RequestText, files: [DocumentFile] = []
     ) async throws -> Outcome {
-        let result = try await ProposalLog.collect { try await carryOut(procedure, text, files) }
+        let text: RequestText = try await numberingDevices(in: text)
+        let result = try await ProposalLog.collect {
+            try await accountingToClients(after: procedure, text) {
+                try await carryOut(procedure, text, files)
+            }
+        }
         guard !result.proposals.isEmpty else { return result.value }
         return Outcome(
             number: result.value.number,
@@ -92,6 +97,13 @@ package struct Business: Sendable {
         case .openFacility: try await openFacility(&input)
         case .requestCertificates: try await requestCertificates(&input)
         case .finishStep: try await finishStep(&input, files)
+        case .changeSponsor: try await changeSponsor(&input)
+        case .share: try await share(&input)
+        case .extend: try await extend(&input)
+        case .closeDevices: try await closeDevices(&input)
+        case .issue: try await issueAll()
+        case .acceptReservation: try await answerReservation(&input, declines: false)
+        case .declineReservation: try await answerReservation(&input, declines: true)
         case .drawSample: try await drawSample(&input)
         case .recordVisit: try await recordVisit(&input, files)
         case .publishInspection: try await publishInspection(&input)
@@ -103,6 +115,7 @@ package struct Business: Sendable {
     package func consequences(of procedure: Procedure, _ text: @escaping RequestText) async throws
         -> Phrase?
     {
+        let text: RequestText = try await numberingDevices(in: text)
         var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
         return switch procedure {
         case .confirmRecall: try await consequences(ofConfirming: recallCase(&input))
@@ -110,6 +123,7 @@ package struct Business: Sendable {
         case .publishInspection: try await ownInspection(&input).consequencesOfPublishing()
         case .reject: try await consequences(ofRejecting: &input)
         case .replace: try await consequences(ofReplacing: &input)
+        case .changeSponsor: try await consequences(ofLeaving: &input)
         default: nil
         }
     }

@@ -9,6 +9,9 @@ static const unsigned char manual_css[] = {
 static const unsigned char api_tokens_md[] = {
 #embed "../../Manual/API-tokens.md"
 };
+static const unsigned char aggregators_md[] = {
+#embed "../../Manual/Aggregators.md"
+};
 static const unsigned char approvals_md[] = {
 #embed "../../Manual/Approvals.md"
 };
@@ -348,10 +351,35 @@ static const unsigned char ways_in_md[] = {
 static const unsigned char ways_to_buy_md[] = {
 #embed "../../Manual/Ways-to-buy.md"
 };
+static const unsigned char block_proto[] = {
+#embed "../../Wire/block.proto"
+};
+static const unsigned char consensus_proto[] = {
+#embed "../../Wire/consensus.proto"
+};
+static const unsigned char profile_proto[] = {
+#embed "../../Wire/profile.proto"
+};
+static const unsigned char receipt_proto[] = {
+#embed "../../Wire/receipt.proto"
+};
+static const unsigned char snapshot_proto[] = {
+#embed "../../Wire/snapshot.proto"
+};
+static const unsigned char state_proto[] = {
+#embed "../../Wire/state.proto"
+};
+static const unsigned char transaction_proto[] = {
+#embed "../../Wire/transaction.proto"
+};
+static const unsigned char vote_proto[] = {
+#embed "../../Wire/vote.proto"
+};
 
 static const drec_manual_file files[] = {
     {"manual.css", manual_css, sizeof manual_css},
     {"API-tokens.md", api_tokens_md, sizeof api_tokens_md},
+    {"Aggregators.md", aggregators_md, sizeof aggregators_md},
     {"Approvals.md", approvals_md, sizeof approvals_md},
     {"Archive.md", archive_md, sizeof archive_md},
     {"Attested-energy.md", attested_energy_md, sizeof attested_energy_md},
@@ -465,6 +493,14 @@ static const drec_manual_file files[] = {
     {"Verifying.md", verifying_md, sizeof verifying_md},
     {"Ways-in.md", ways_in_md, sizeof ways_in_md},
     {"Ways-to-buy.md", ways_to_buy_md, sizeof ways_to_buy_md},
+    {"block.proto", block_proto, sizeof block_proto},
+    {"consensus.proto", consensus_proto, sizeof consensus_proto},
+    {"profile.proto", profile_proto, sizeof profile_proto},
+    {"receipt.proto", receipt_proto, sizeof receipt_proto},
+    {"snapshot.proto", snapshot_proto, sizeof snapshot_proto},
+    {"state.proto", state_proto, sizeof state_proto},
+    {"transaction.proto", transaction_proto, sizeof transaction_proto},
+    {"vote.proto", vote_proto, sizeof vote_proto},
 };
 
 size_t drec_manual_file_count(void) { return sizeof files / sizeof files[0]; }

@@ -37,7 +37,6 @@ class Integrating(RunningNetwork):
                 .replace("network new trial/net",
                          f"network new trial/net --public-port {public} --member-port {member}")
                 .replace("python3 trial", "cp program.py trial; python3 -B trial"))
-        os.symlink(os.path.join(ROOT, "Sources"), self.path("Sources"))
         os.mkdir(self.path("bin"))
         os.symlink(os.path.abspath(DREC), self.path("bin/drec"))
         done = processes.run(
@@ -56,11 +55,7 @@ class Integrating(RunningNetwork):
             capture_output=True, text=True, timeout=processes.PATIENCE)
 
     def test_the_pages_program_mints_and_trades(self):
-        self.network.run(
-            "device", "register", "--external-id", "ROOF", "--capacity-kw", "5", "--country",
-            "KEN", "--commissioned", "2020-01-01", "--latitude", "-1.25", "--longitude", "36.75",
-            *self.developer)
-        done = self.program("D1", "A3")
+        done = self.program("Roof", "A3")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         minted = re.search(r"issued (DREC\d+-\d+-1\.\.3)", done.stdout)
         self.assertTrue(minted, done.stdout)
@@ -68,7 +63,9 @@ class Integrating(RunningNetwork):
         self.assertTrue(traded, done.stdout)
         owner = self.json("provenance", traded.group(1))["owners"][0]["account"]
         self.assertEqual(owner, "A3")
-        # The same reads again are refused, in the ledger's words.
-        again = self.program("D1", "A3")
+        table = self.write("day.csv", "device,start,end,wh\nroof,2024-01-01,2024-01-02,5000\n")
+        self.assertEqual(self.json("readings", "preview", table, "--account", "A4")["devices"][0]["device"], "D1")
+        # The same name again is refused, in the ledger's words.
+        again = self.program("ROOF", "A3")
         self.assertEqual(again.returncode, 1)
         self.assertIn("refused: ", again.stderr)

@@ -122,21 +122,28 @@ class PaymentTests(PortalNetwork):
         rows = self.submit(text + f"LANTERN,{time + datetime.timedelta(1)},7\n")
         self.assertEqual((len(rows["known"]), len(rows["accepted"])), (8, 1))
 
-    def test_a_payment_that_was_missing_replaces_the_one_before(self):
+    def test_a_payment_that_was_missing_adds_only_its_free_days(self):
         device = self.lantern("0.05")
         text = HEADER + "LANTERN,2023-03-01,30\n"
         self.submit(text)
-        self.submit(text + "LANTERN,2023-03-16,18\n", code=1)
-        self.submit(text + "LANTERN,2023-03-16,18\n", "--replace")
+        self.submit(text + "LANTERN,2023-03-16,18\n")
         self.assertEqual([read["end"][:10] for read in self.json("device", "reads", device)["items"]],
-                         ["2023-04-03", "2023-03-16"])
+                         ["2023-04-03", "2023-03-31"])
+
+    def test_a_payment_that_has_become_shorter_needs_a_replacement(self):
+        device = self.lantern("0.05")
+        self.submit(HEADER + "LANTERN,2023-03-01,30\n")
+        text = HEADER + "LANTERN,2023-03-01,10\nLANTERN,2023-03-16,18\n"
+        self.submit(text, code=1)
+        self.submit(text, "--replace")
+        self.assertEqual([read["end"][:10] for read in self.json("device", "reads", device)["items"]],
+                         ["2023-04-03", "2023-03-11"])
 
     def test_a_part_of_the_payments_replaces_none_of_the_others(self):
         device = self.lantern("0.05")
         self.submit(HEADER + "LANTERN,2023-04-01,30\nLANTERN,2023-04-20,5\n")
         before = self.json("device", "reads", device)["items"]
-        self.drec("reads", "submit", self.write("part.csv", HEADER + "LANTERN,2023-04-10,30\n"), "--replace",
-                  *self.owner, code=1, says="lacks the payment of 2023-04-20")
+        self.assertEqual(len(self.submit(HEADER + "LANTERN,2023-04-10,30\n", "--replace")["known"]), 1)
         self.assertEqual(self.json("device", "reads", device)["items"], before)
 
     def test_days_are_found_under_other_names_or_said_to_be_assumed(self):

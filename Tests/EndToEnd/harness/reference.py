@@ -168,8 +168,9 @@ def refusals(codes: list[Json]) -> Iterator[str]:
 
 def embedding() -> str:
     files = sorted(path.relative_to(MANUAL) for path in MANUAL.rglob("*") if path.suffix in (".md", ".png", ".svg"))
+    schemas = sorted(f"../../Wire/{path.name}" for path in (MANUAL.parent / "Wire").glob("*.proto"))
     arrays, rows = [], []
-    for path in ["manual.css", *(f"../../Manual/{file}" for file in files)]:
+    for path in ["manual.css", *(f"../../Manual/{file}" for file in files), *schemas]:
         name = pathlib.PurePath(path).name
         array = re.sub(r"\W", "_", name.lower())
         arrays.append(f'static const unsigned char {array}[] = {{\n#embed "{path}"\n}};\n')

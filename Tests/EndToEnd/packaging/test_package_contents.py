@@ -18,7 +18,7 @@ from harness.settings import DREC, ROOT
 
 #: Everything in the repository that packing reads, apart from the names of the targets.
 INPUTS = ["Package.swift", "README.md", "Genesis/*", "Network/**/*", "Sources/Manual/**/*",
-          "Sources/System/*/module.modulemap", "Sources/Core/Primitives/Countries/*"]
+          "Sources/System/*/module.modulemap", "Sources/Core/Primitives/Countries/*", "Sources/Wire/*.proto"]
 #: The tests' own package is not compressed, and its debug build finds Swift's libraries in the toolchain.
 TRIAL_TAGS = ["uses-no-compression-for-control-tarball", "uses-no-compression-for-data-tarball",
               "custom-library-search-path"]
@@ -42,6 +42,7 @@ def tree(package):
 class TestContents:
     def test_help_and_documents_are_where_debian_has_them(self, tree):
         for path in ("bash-completion/completions/drec", "man/man1/drec.1.gz", "drec/watch/alerts.yml",
+                     "drec/proto/transaction.proto",
                      "doc/drec/manual/Install.md", "doc/drec/licences/GRDB.swift/LICENSE"):
             assert (tree / "usr/share" / path).stat().st_size > 500, path
 

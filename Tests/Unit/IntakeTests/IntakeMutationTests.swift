@@ -103,9 +103,11 @@ struct IntakeMutationTests {
             guard var file = try? PaymentFile(TableFile(bytes: mutator.next()), ReadOptions())
             else { continue }
             for (one, next) in zip(file.payments, file.payments.dropFirst()) {
-                #expect(one.device != next.device || one.end <= next.start)
+                #expect(one.device != next.device || one.start <= next.start)
             }
-            for payment in file.payments { file.derive(WattHours(1), from: payment) }
+            for payment in file.payments {
+                file.derive([(payment.start..<payment.end, WattHours(1))], from: payment)
+            }
             var reads = try ReadRows(ReadFile(file), batchSize: 100)
             let lines = try reads.nextBatch()?.compactMap(\.value?.line) ?? []
             #expect(lines == file.payments.map(\.line).sorted())

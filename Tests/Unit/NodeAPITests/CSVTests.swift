@@ -85,7 +85,8 @@ struct CSVTests {
                 "coverage", "waitingWattHours", "waitingRows", "laterMints", "openToOthers",
                 "grade", "recall", "replacedBy", "panelWatts", "comments", "approvedWatts",
                 "pausedByRecall", "formerReviewer", "restrictsUntil", "reviewerBanned", "dismissed",
-                "otherDraws", "void", "declaration", "allowanceWattHours", "facilities",
+                "formerSponsor", "sponsorChanged", "earlierCoverage", "clients", "otherDraws",
+                "void", "declaration", "allowanceWattHours", "facilities",
                 "approvalEndedByEntry", "certificates", "step", "certified",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }

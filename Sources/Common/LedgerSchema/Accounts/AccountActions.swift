@@ -3,6 +3,15 @@ package import Wire
 
 /// What accounts do with themselves and with each other.
 package enum AccountActions {
+    static let changeSponsor: Action<ProtoChangeSponsor> = .init(
+        AnyAction.changeSponsor, Phrase("Change of sponsor"),
+        sentence: Phrase("{who} agreed to a change of sponsor")
+    ) {
+        Field("client", "Client", .accountOrNone) { $0.client }
+        Field("former", "Former sponsor", .accountOrNone) { $0.former }
+        Field("sponsor", "Sponsor", .accountOrNone) { $0.sponsor }
+    }
+
     static let register = Action(
         AnyAction.registerAccount, Phrase("Register account"),
         sentence: Phrase("{who} registered an account")

@@ -7,7 +7,8 @@ package import Wire
 /// What a ledger tells about an account.
 package struct AccountRecord: Sendable {
     package let id: AccountID
-    package let value: ProtoAccountValue
+    /// With the sponsor of today.
+    package private(set) var value: ProtoAccountValue
     package var oversight: Oversight = Oversight()
     package var recovery: ProtoRecoveryValue?
 
@@ -82,6 +83,7 @@ extension AccountRecord: NumberedItem {
         var account: AccountRecord = AccountRecord(id: id, value: value)
         account.recovery = recovery
         account.oversight = try records.oversight(of: .account(id))
+        if let changed = account.oversight.sponsorship { account.value.sponsor = changed.sponsor }
         return account
     }
 }

@@ -10,6 +10,7 @@ enum DeclarationActions {
         Field("ownAttributes", "Owns the attributes", .optional(.flag)) { $0.ownAttributes.isYes }
         Field("notTraded", "Energy is not traded", .optional(.flag)) { $0.notTraded.isYes }
         Field("tradeAccount", "Trade account", .textOrNone) { $0.tradeAccount }
+        Field("creditAddsUp", "Credit adds up", .later(.flag)) { $0.creditAddsUp.isYes }
     }
 
     static let waiveAllowance: Action<ProtoWaiveAllowance> = .init(
@@ -24,6 +25,7 @@ enum DeclarationActions {
         Field("notTraded", "Energy is not traded", .optional(.flag)) { $0.notTraded.isYes }
         Field("time", "Time", .timeOrNone) { $0.time }
         Field("tradeAccount", "Trade account", .textOrNone) { $0.tradeAccount }
+        Field("creditAddsUp", "Credit adds up", .later(.flag)) { $0.creditAddsUp.isYes }
     }
 }
 

@@ -111,6 +111,7 @@ extension ProtoDocumentKind: Labelled {
         case .case: Phrase("Case")
         case .claim: Phrase("Claim")
         case .registry: Phrase("Step at a registry")
+        case .share: Phrase("Share of a sale")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }

@@ -20,6 +20,9 @@ package struct Oversight: Sendable {
     /// The capacity that a reviewer has approved in this UTC year.
     package var approvedWatts: UInt64 = 0
     package var declaration: ProtoDeclarationValue?
+    package var sponsorship: ProtoSponsorshipValue?
+    /// The approval that still covers the time before a device moved.
+    package var earlierCoverage: ProtoDeviceApproval?
     /// The energy that an owner can still have issued as declared, if approvals are required.
     package var allowanceWattHours: UInt64 = 0
     /// The facilities that a device's readings belong to.
@@ -34,6 +37,9 @@ package struct Oversight: Sendable {
         Field("formerReviewer", "Former reviewer", Kind.account.later) { $0.formerReviewer }
         Field("approvalEndedByEntry", "Approval ended by", Kind.entry.later) { $0.approvalEnded }
         Field("facilities", "Facility", Kind.list(.record(tie)).later { $0.isEmpty }) { $0.ties }
+        Field("earlierCoverage", "Approval before its move", .later(.record(terms))) {
+            $0.earlierCoverage
+        }
     }
 
     private static let tie: Fields<ProtoFacilityTie> = .init {
@@ -45,6 +51,7 @@ package struct Oversight: Sendable {
         Field("firstDay", "First day", .time) { $0.firstDay }
         Field("capacityWatts", "Capacity", .number) { $0.watts }
         Field("meterChecked", "Meter checked", .timeOrNone) { $0.meterChecked }
+        Field("until", "Until", Kind.time.later) { $0.until }
     }
 
     static let fields: Fields<Oversight> = Fields {
@@ -60,12 +67,15 @@ package struct Oversight: Sendable {
         Field("allowanceWattHours", "Allowance left", Kind.wattHours.later) {
             $0.allowanceWattHours
         }
+        Field("formerSponsor", "Former sponsor", Kind.account.later) { $0.sponsorship?.former ?? 0 }
+        Field("sponsorChanged", "Change of sponsor", Kind.time.later) { $0.sponsorship?.time ?? 0 }
     }
 
     static let approval: Fields<ProtoReviewValue> = Fields("Approval") {
         Field("reviewer", "Reviewer", .account) { $0.reviewer }
         Field("document", "Document", .entry) { $0.document }
         Field("time", "Time", .time) { $0.time }
+        Field("productLine", "Product line", Kind.flag.later { !$0 }) { $0.productLine }
     }
 
     private static let suspended: Fields<ProtoSuspensionValue> = Fields("Suspension") {

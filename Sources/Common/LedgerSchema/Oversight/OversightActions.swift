@@ -14,6 +14,7 @@ enum OversightActions {
         Field("revoke", "Revoked", .flag) { $0.revoke }
         Field("firstDay", "First day", Kind.time.later) { $0.firstDay }
         Field("checkedMeters", "Meters checked", Kind.flag.later { !$0 }) { $0.checkedMeters }
+        Field("seenBefore", "Devices seen before", Kind.entry.later) { $0.seenBefore }
     }
 
     static let suspendDevice: Action<ProtoSuspendDevice> = Action(

@@ -39,6 +39,13 @@ package enum Procedure: String, CaseIterable, Sendable {
     case openFacility = "pool-open"
     case requestCertificates = "registry-request"
     case finishStep = "registry-done"
+    case changeSponsor = "account-sponsor"
+    case extend = "sale-extend"
+    case share = "sale-share"
+    case closeDevices = "device-close"
+    case issue = "readings-issue"
+    case acceptReservation = "reservation-accept"
+    case declineReservation = "reservation-decline"
 
     package static let invoiceFields: [RequestField] = [
         .invoiceNumber, .address, .bank, .taxRate, .taxNote, .paymentDays,
@@ -78,12 +85,20 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .drawSample: "As a reviewer, draw a secret random sample of devices to visit."
         case .recordVisit: "Record what the visit of a drawn device found."
         case .publishInspection: "Publish an inspection's plan, sample and bound."
-        case .declare: "Declare who owns your energy's attributes, or name your trade account."
+        case .declare:
+            "Declare who owns your attributes, your trade account, or that credit adds up."
         case .openFacility:
             "Open the pool of a facility that a registry knows, and tie devices to it."
         case .requestCertificates:
             "Request those of the named registry certificates that are due."
         case .finishStep: "Report a step that you have taken at the registry, with its file."
+        case .changeSponsor: "Agree to sponsor a client, or change to a sponsor that has agreed."
+        case .share: "Send clients their missing statements, and return cancelled D-RECs to them."
+        case .extend: "As the buyer of future energy, ask for the project's new devices too."
+        case .closeDevices: "Close devices for good. Those that are closed are left alone."
+        case .issue: "Issue all readings that are deferred, released, attested or approved by now."
+        case .acceptReservation: "Commit devices to a reservation; by default all that it asks for."
+        case .declineReservation: "Decline a reservation, or some of its devices."
         }
     }
 
@@ -91,17 +106,17 @@ package enum Procedure: String, CaseIterable, Sendable {
     package var subject: RequestField? {
         switch self {
         case .request, .publish, .send, .recover, .veto, .drawSample, .declare, .openFacility,
-            .requestCertificates:
+            .requestCertificates, .changeSponsor, .issue:
             nil
         case .finishStep: .certificates
         case .recordVisit, .publishInspection: .inspection
-        case .release: .reservation
-        case .openRecall: .devices
+        case .release, .acceptReservation, .declineReservation: .reservation
+        case .openRecall, .closeDevices: .devices
         case .confirmRecall, .appeal, .uphold, .dismiss, .replace: .recall
         case .withdraw, .approve, .reject: .document
         case .suspend, .reinstate: .device
         case .counter, .agree, .accept, .invoice, .credit, .receipt, .refund, .paid, .deliver,
-            .cancel, .message, .dispute:
+            .cancel, .message, .dispute, .extend, .share:
             .sale
         }
     }
@@ -129,11 +144,13 @@ package enum Procedure: String, CaseIterable, Sendable {
             [
                 .page, .name, .story, .place, .peopleServed, .goals, .devices, .spot, .forward,
                 .minimumOrder, .price, .currency, .removePhotos, .consent, .irecPrice,
-                .ownAttributes, .notTraded,
+                .ownAttributes, .notTraded, .addDevices,
             ]
         case .send:
             [.to, .subject, .note, .devices, .thread, .replaces, .ownAttributes, .notTraded]
-        case .declare: [.ownAttributes, .notTraded, .tradeAccount]
+        case .declare: [.ownAttributes, .notTraded, .tradeAccount, .creditAddsUp]
+        case .changeSponsor: [.client, .to]
+        case .acceptReservation, .declineReservation: [.devices]
         case .openFacility:
             [
                 .programme, .country, .facility, .attested, .devices, .from, .ownAttributes,
@@ -154,13 +171,15 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .publishInspection: [.confirmed]
         case .appeal, .uphold, .dismiss: [.note]
         case .replace: [.devices, .settled]
-        case .paid, .withdraw, .reinstate: []
+        case .paid, .withdraw, .reinstate, .extend, .share, .issue, .closeDevices: []
         }
     }
 
     /// The description of a field in a command's help and in OpenAPI.
     package func help(for field: RequestField) -> String {
         switch (self, field) {
+        case (.changeSponsor, .to): "As the client: the new sponsor."
+        case (.changeSponsor, .client): "As the new sponsor: the client."
         case (.openFacility, .country): "The facility's country; by default that of its devices."
         case (.openFacility, .from):
             "The first day of their energy; by default all that is not issued."
@@ -199,15 +218,20 @@ package enum Procedure: String, CaseIterable, Sendable {
     /// A key needs one of these to try it. The ledger has the last word.
     package var roles: KeyRoles {
         switch self {
-        case .publish, .openFacility: .devices
+        case .publish, .openFacility, .closeDevices: .devices
+        case .issue: .metering
         case .declare: [.devices, .trading]
         case .finishStep: [.devices, .trading, .attesting]
         case .send: [.admin, .devices, .attesting]
         case .withdraw: .all
         case .approve, .reject, .dismiss: [.admin, .attesting]
         case .openRecall, .confirmRecall, .drawSample, .recordVisit, .publishInspection: .attesting
-        case .replace, .requestCertificates: .trading
-        case .appeal, .uphold, .dispute, .release, .suspend, .reinstate, .recover, .veto: .admin
+        case .replace, .requestCertificates, .extend, .share, .acceptReservation,
+            .declineReservation:
+            .trading
+        case .appeal, .uphold, .dispute, .release, .suspend, .reinstate, .recover, .veto,
+            .changeSponsor:
+            .admin
         case .deliver, .cancel: [.trading, .admin]
         case .request, .counter, .agree, .accept, .invoice, .credit, .receipt, .refund, .paid,
             .message:

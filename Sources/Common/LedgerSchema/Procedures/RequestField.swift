@@ -19,6 +19,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case recall, confirmed, ownAttributes, declineOthers, settled
     case inspection, draws, producer, buyer, deadline, outcome, supported
     case irec, irecPrice, tradeAccount, notTraded, facility, attested, certificates, anyYear
+    case client, creditAddsUp, addDevices, watts, deviceCount
 
     /// The field for one of ``OriginFilter/names``.
     package init(originName: String) { self = Self(rawValue: originName) ?? .deviceKind }
@@ -37,7 +38,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .firstDay, .lastDay, .day, .from, .until, .deadline: .day
         case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters,
             .confirmed, .ownAttributes, .declineOthers, .settled, .irec, .notTraded, .attested,
-            .anyYear:
+            .anyYear, .creditAddsUp:
             .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         case .minGrade: .choice(ProtoGrade.choices)
@@ -111,6 +112,12 @@ package enum RequestField: String, CaseIterable, Sendable {
             (
                 Phrase("The environmental attributes of this energy are ours"),
                 Phrase("No lease, power contract or other registry gives them to anybody else.")
+            )
+        case .client: (Phrase("Client"), Phrase("A number such as A17, or a name."))
+        case .creditAddsUp:
+            (
+                Phrase("Credit adds up"),
+                Phrase("A customer who pays early keeps the unused days. This is public.")
             )
         case .declineOthers: (Phrase("Decline the devices that I do not approve"), nil)
         case .settled: (Phrase("The debt is settled, and I waive the replacements"), nil)
@@ -192,6 +199,8 @@ package enum RequestField: String, CaseIterable, Sendable {
         .replaces: "The number of the device papers to replace.",
         .commitment: "The commitment of the version that you read; by default the latest.",
         .recall: "The recall's number.",
+        .addDevices: "Devices to add to those that the page has.",
+        .devices: "Their numbers, such as D5..9,D12, or your own names for them.",
         .certificates: "Whole MWh, such as EAC104-2026-1..4. Several with commas.",
         .programme: "The programme's number; by default that of the I-REC.",
         .inspection: "The inspection's number.",

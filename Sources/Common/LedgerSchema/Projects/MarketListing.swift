@@ -8,6 +8,8 @@ package struct MarketListing: Sendable {
     package struct Devices: Sendable {
         package var all: DeviceRanges = DeviceRanges([DeviceID]())
         package var suspended: Set<DeviceID> = []
+        /// The seller's clients that own some of them.
+        package var clients: Set<AccountID> = []
         package var origins: OriginFilter = OriginFilter()
         package var watts: UInt64 = 0
         /// The expected energy of those that can be committed first.
@@ -192,5 +194,8 @@ extension MarketListing: Described {
             $0.sellsForwardIRECs
         }
         Field("irecPrice", "Price per MWh with I-RECs", .later(.number)) { $0.statements.irecPrice }
+        Field("clients", "Clients", Kind.list(.account).later { $0.isEmpty }) {
+            $0.devices.clients.map(\.rawValue).sorted()
+        }
     }
 }

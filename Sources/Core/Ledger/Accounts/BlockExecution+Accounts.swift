@@ -202,7 +202,7 @@ extension BlockExecution {
         recordDelegation(to: delegate, roles: roles.rawValue, of: id)
     }
 
-    private mutating func endDelegation(
+    mutating func endDelegation(
         to delegate: AccountID, of account: inout ProtoAccountValue, id: AccountID
     ) throws {
         let key = StateKey.delegation(from: id, to: delegate)

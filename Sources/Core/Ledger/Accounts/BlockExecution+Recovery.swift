@@ -24,8 +24,9 @@ extension ProtoRecoveryValue {
 extension BlockExecution {
     mutating func replaceTakeoverKey(_ action: ProtoReplaceTakeoverKey, by id: AccountID) throws {
         let subject: AccountID = AccountID(action.account)
-        let account: ProtoAccountValue = try requireAccount(subject, "account")
-        let isSponsor: Bool = subject != .initiative && account.sponsor == id.rawValue
+        _ = try requireAccount(subject, "account")
+        let isSponsor: Bool =
+            try subject != .initiative && state.sponsor(of: subject) == id.rawValue
         if try !isSponsor && isForQuorum(id, parties: [action.account]) {
             try requireInitiative(id)
         }
@@ -88,7 +89,7 @@ extension BlockExecution {
             guard holds else { throw Refusal(.recoveryRefused, "account", detail, limit: limit) }
         }
         try require(
-            id == .initiative || account.sponsor == id.rawValue,
+            id == .initiative || state.sponsor(of: AccountID(action.account)) == id.rawValue,
             "Only the account, its sponsor and the initiative may do this.")
         try require(!action.allowsRecovery, "Only the account itself can allow recovery.")
         guard !action.key.isEmpty else {
@@ -117,6 +118,18 @@ extension BlockExecution {
         var value: ProtoRecoveryValue = ProtoRecoveryValue()
         value.allowed = true
         set(value, for: .recovery(id))
+    }
+
+    /// Cancels a former sponsor's proposal, unless its key is already in force.
+    mutating func cancelRecovery(
+        of id: AccountID, _ account: inout ProtoAccountValue, proposedBy proposer: UInt64
+    ) throws {
+        var value: ProtoRecoveryValue = try recovery(of: id, &account)
+        if !value.key.isEmpty, value.proposer == proposer {
+            value.clearProposal()
+            recordRecovery(value, of: id, cancelled: true)
+        }
+        setUnlessEmpty(value, for: .recovery(id))
     }
 
     /// A takeover uses a key that is due, and cancels one that is not.

@@ -35,7 +35,8 @@ extension StateKey {
 extension BlockExecution {
     /// Refuses the terms of an approval where they have no meaning.
     func checkTerms(of action: ProtoReviewDocument) throws {
-        guard action.firstDay > 0 || action.checkedMeters else { return }
+        if action.seenBefore > 0 { try requireRules(10, "seen_before") }
+        guard action.firstDay > 0 || action.checkedMeters || action.seenBefore > 0 else { return }
         let field: String = action.firstDay > 0 ? "first_day" : "checked_meters"
         try requireRules(9, field)
         guard !action.revoke, !action.devices.isEmpty else {
@@ -87,6 +88,7 @@ extension BlockExecution {
             let counted: UInt64 = old.reviewer == id.rawValue ? old.watts : 0
             added += approval.watts - min(approval.watts, counted)
             baseline.approval = approval
+            baseline.clearEarlierApproval()
             set(baseline, for: .baseline(device))
         }
         try count(approved: added, by: id)
@@ -112,9 +114,15 @@ extension BlockExecution {
         try state.message(ProtoLimitValue.self, for: key) ?? ProtoLimitValue()
     }
 
-    mutating func endApproval(of device: DeviceID) throws {
+    /// - Parameter move: the time up to which it still covers readings.
+    mutating func endApproval(of device: DeviceID, move: UInt64? = nil) throws {
         var baseline: ProtoBaselineValue = try state.baseline(of: device)
-        guard baseline.hasApproval else { return }
+        guard baseline.hasApproval || baseline.hasEarlierApproval && move == nil else { return }
+        baseline.clearEarlierApproval()
+        if let move, baseline.approval.meterChecked == 0 {
+            baseline.earlierApproval = baseline.approval
+            baseline.earlierApproval.until = move
+        }
         if hasRules10, let owner = try state.lastRevision(of: device)?.value.owner {
             let restrictions: Restrictions? = try restrictions(of: AccountID(owner))
             noteFormerReviewer(of: device, &baseline, under: restrictions)
@@ -125,10 +133,18 @@ extension BlockExecution {
 
     /// Ends the approval, or the check of the meter, if a revision changes what was reviewed.
     mutating func reviseApproval(
-        of device: DeviceID, from old: ProtoDeviceDetails, to new: ProtoDeviceDetails
+        of device: DeviceID, from old: ProtoDeviceDetails, to new: ProtoDeviceDetails,
+        at effective: UInt64
     ) throws {
         guard hasRules9 else { return }
-        if new.endsApproval(of: old, hasRules10: hasRules10) { return try endApproval(of: device) }
+        if new.endsApproval(of: old, hasRules10: hasRules10) {
+            var unmoved: ProtoDeviceDetails = new
+            unmoved.latitudeE2 = old.latitudeE2
+            unmoved.longitudeE2 = old.longitudeE2
+            let isMove: Bool = hasRules10 && !unmoved.endsApproval(of: old, hasRules10: true)
+            return try endApproval(
+                of: device, move: isMove ? min(effective, context.time.rawValue) : nil)
+        }
         guard old.meterHash != new.meterHash || old.meterKey != new.meterKey else { return }
         var baseline: ProtoBaselineValue = try state.baseline(of: device)
         guard baseline.approval.meterChecked > 0 else { return }
@@ -173,7 +189,7 @@ extension BlockExecution {
     func standing(ofReviewerOf device: ReadIntake.Device, _ intake: inout ReadIntake) throws
         -> ReviewerStanding
     {
-        let id: AccountID = AccountID(device.baseline.approval.reviewer)
+        let id: AccountID = .init(device.baseline.latestApproval.reviewer)
         if let known = intake.reviewers[id] { return known }
         let standing: ReviewerStanding = try state.standing(ofReviewer: id)
         intake.reviewers[id] = standing

@@ -105,15 +105,16 @@ extension BlockExecution {
     private func covers(
         _ window: ReadWindow, of device: ReadIntake.Device, _ intake: inout ReadIntake
     ) throws -> Bool {
-        guard device.baseline.hasApproval,
-            try isFromFirstDay(window, device.baseline.approval.firstDay),
+        let approval: ProtoDeviceApproval = device.baseline.latestApproval
+        guard device.baseline.hasApproval || window.end.rawValue <= approval.until,
+            try isFromFirstDay(window, approval.firstDay),
             try standing(ofReviewerOf: device, &intake) == .active
         else { return false }
         let watts: UInt64? =
             device.first === device.last
             ? device.first.details.capacityWatts
             : try state.device(device.id, at: window.start)?.value.details.capacityWatts
-        return watts ?? .max <= device.baseline.approval.watts
+        return watts ?? .max <= approval.watts
     }
 
     func isFromFirstDay(_ window: ReadWindow, _ day: UInt64) throws -> Bool {

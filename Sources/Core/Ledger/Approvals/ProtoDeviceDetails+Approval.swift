@@ -42,3 +42,8 @@ extension ProtoDeviceApproval {
         max(capacity, min(panelWatts, capacity * 14 / 10))
     }
 }
+
+extension ProtoBaselineValue {
+    /// The approval in force, or else the one that a move has ended (L82).
+    var latestApproval: ProtoDeviceApproval { hasApproval ? approval : earlierApproval }
+}

@@ -183,6 +183,7 @@ package struct BlockExecution {
         case .commentOnProposal(let action): try comment(action, by: account)
         case .declare(let action): try declare(action, by: account)
         case .waiveAllowance: try waiveAllowance(of: account)
+        case .changeSponsor(let action): try changeSponsor(action, by: account)
         case .setRate(let action): try setRate(action, by: account)
         case .setAttestor(let action): try setAttestor(action, by: account)
         case .openProject(let action): try openProject(action, of: account)

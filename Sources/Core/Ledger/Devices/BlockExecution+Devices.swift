@@ -166,7 +166,7 @@ extension BlockExecution {
             throw Refusal(.deviceUnknown, "device")
         }
         try requireNotSuspended(device, "device")
-        try reviseApproval(of: device, from: last.value.details, to: value.details)
+        try reviseApproval(of: device, from: last.value.details, to: value.details, at: effective)
         var value = value
         value.entry = nextIndex.rawValue
         if try !hasReads(device), value.details.commissioned != last.value.details.commissioned {

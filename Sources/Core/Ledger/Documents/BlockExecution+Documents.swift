@@ -5,7 +5,9 @@ import Wire
 /// Commitments to documents whose contents stay off the chain (L39).
 extension BlockExecution {
     mutating func commitDocument(_ action: ProtoCommitDocument, by id: AccountID) throws {
-        guard !action.kind.roles.isEmpty, action.kind != .claim || hasRules9 else {
+        guard !action.kind.roles.isEmpty, action.kind != .claim || hasRules9,
+            action.kind != .share || hasRules10
+        else {
             throw Refusal(.documentInvalid, "kind")
         }
         try checkCommitment(action.commitment, "commitment")
@@ -84,8 +86,8 @@ extension BlockExecution {
         try checkReaders(of: action, author: id)
         try checkThread(of: action, author: id)
         if hasRules9, account.status == .suspended, action.thread == 0, id != .initiative,
-            !action.readers.contains(
-                where: [AccountID.initiative.rawValue, account.sponsor].contains)
+            try !action.readers.contains(
+                where: [AccountID.initiative.rawValue, state.sponsor(of: id)].contains)
         {
             throw Refusal(
                 .documentInvalid, "readers",

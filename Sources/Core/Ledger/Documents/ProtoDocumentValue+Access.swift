@@ -13,15 +13,15 @@ extension ProtoDocumentKind {
         switch self {
         case .page: .devices
         case .evidence: [.devices, .attesting]
-        case .request, .message, .claim: .trading
+        case .request, .message, .claim, .share: .trading
         case .case: .admin
         case .registry: [.devices, .trading, .attesting]
         case .unspecified, .UNRECOGNIZED: []
         }
     }
 
-    /// Both parties keep requests and messages, so withdrawing one does not erase it.
-    package var isBusinessRecord: Bool { self == .request || self == .message }
+    /// Both parties keep the documents of a sale, so withdrawing one does not erase it.
+    package var isBusinessRecord: Bool { [.request, .message, .share].contains(self) }
 }
 
 extension ProtoDocumentValue {

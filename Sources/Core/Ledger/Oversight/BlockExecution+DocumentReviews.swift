@@ -37,6 +37,7 @@ extension BlockExecution {
             review.document = action.document
             review.entry = nextIndex.rawValue
             review.time = context.time.rawValue
+            review.productLine = action.seenBefore > 0
             for subject in subjects { set(review, for: .review(subject)) }
             if hasRules9, !devices.isEmpty { try approve(devices, of: owner, on: action, by: id) }
         }
@@ -49,7 +50,8 @@ extension BlockExecution {
     }
 
     private func requireReviewer(_ id: AccountID, of owner: AccountID, allowsSponsor: Bool) throws {
-        if allowsSponsor, try requireAccount(owner, "account").sponsor == id.rawValue,
+        if allowsSponsor { _ = try requireAccount(owner, "account") }
+        if allowsSponsor, try state.sponsor(of: owner) == id.rawValue,
             try !isBanned(id)
         {
             try authorise(.admin, for: id)
@@ -82,19 +84,28 @@ extension BlockExecution {
             throw Refusal(.documentStale, "commitment", "The document has a newer version.")
         }
         let owner: AccountID = AccountID(document.author)
-        for device in devices where try lastChange(of: device, owner) > document.entry {
-            throw Refusal(.documentStale, "devices", "\(device) changed after the document.")
+        for device in devices {
+            let last: ProtoDeviceValue = try lastRevision(of: device, owner)
+            guard last.entry <= document.entry || last.entry < action.seenBefore else {
+                throw Refusal(.documentStale, "devices", "\(device) changed after the document.")
+            }
+            let limit: UInt64 = LedgerLimits.productLineWatts
+            guard action.seenBefore == 0 || last.details.capacityWatts <= limit else {
+                throw Refusal(
+                    .documentInvalid, "devices",
+                    "\(device) has over \(limit) W, and needs papers of its own.", limit: limit)
+            }
         }
     }
 
     /// From rules 9 on a closed device can be approved, or its energy would wait for ever.
-    private func lastChange(of device: DeviceID, _ owner: AccountID) throws -> UInt64 {
+    private func lastRevision(of device: DeviceID, _ owner: AccountID) throws -> ProtoDeviceValue {
         if hasRules9, let value = try state.lastRevision(of: device)?.value,
             value.owner == owner.rawValue
         {
-            return value.entry
+            return value
         }
-        return try requireDevice(device, of: owner, "devices").value.entry
+        return try requireDevice(device, of: owner, "devices").value
     }
 
     private mutating func revokeReviews(

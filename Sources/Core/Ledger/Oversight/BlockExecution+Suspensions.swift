@@ -25,17 +25,20 @@ extension BlockExecution {
     private func checkSuspender(_ id: AccountID, of owner: AccountID, _ old: ProtoSuspensionValue?)
         throws
     {
-        let isSponsor: Bool = try requireAccount(owner, "device").sponsor == id.rawValue
+        let isSponsor: Bool = try state.sponsor(of: owner) == id.rawValue
+        // A new sponsor cannot lift a suspension, or a cheat would look for one that does.
+        let isInherited: Bool =
+            try old != nil && old?.account != id.rawValue && state.sponsorship(of: owner) != nil
         let isOverruled: Bool =
             old?.byMembers == true
-            || old?.account == AccountID.initiative.rawValue && id != .initiative
+            || old?.account == AccountID.initiative.rawValue && id != .initiative || isInherited
         guard !isSponsor || isOverruled else { return }
         guard try !mayGovern(id) else { return try requireInitiative(id) }
         let governor: String = hasSharedControl ? "a quorum" : "the initiative"
         throw Refusal(
             .accountKindNotPermitted, "account",
             isSponsor
-                ? "Only \(governor) can change its own suspension."
+                ? "Only \(governor) can change \(isInherited ? "this" : "its own") suspension."
                 : "Only \(governor) and the sponsor of \(owner) may do this.")
     }
 

@@ -21,7 +21,7 @@ extension StateReader {
     }
 
     /// Up to the first one that is no intermediary; nil if there are too many before it.
-    private func sponsors(of id: AccountID) throws -> [AccountID]? {
+    func sponsors(of id: AccountID) throws -> [AccountID]? {
         var found: [AccountID] = []
         var current: ProtoAccountValue? = try account(id)
         while let number = current?.sponsor, number > 0 {

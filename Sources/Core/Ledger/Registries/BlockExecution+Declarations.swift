@@ -23,7 +23,9 @@ extension String {
 /// An account's public statements about its energy, and its trade account (L77).
 extension BlockExecution {
     mutating func declare(_ action: ProtoDeclare, by id: AccountID) throws {
-        let answers: Set<ProtoAnswer> = [action.ownAttributes, action.notTraded]
+        let answers: Set<ProtoAnswer> = [
+            action.ownAttributes, action.notTraded, action.creditAddsUp,
+        ]
         try authorise(answers == [.unspecified] ? [.devices, .trading] : .devices, for: id)
         guard answers.isSubset(of: ProtoAnswer.allCases) else {
             throw Refusal(.textInvalid, "own_attributes", "An answer is yes or no.")
@@ -33,6 +35,7 @@ extension BlockExecution {
         if action.ownAttributes != .unspecified { value.ownAttributes = action.ownAttributes }
         if action.notTraded != .unspecified { value.notTraded = action.notTraded }
         if value != old { value.time = context.time.rawValue }
+        if action.creditAddsUp != .unspecified { value.creditAddsUp = action.creditAddsUp }
         if action.tradeAccount == ProtoDeclare.noTradeAccount {
             value.tradeAccount = ""
         } else if !action.tradeAccount.isEmpty {

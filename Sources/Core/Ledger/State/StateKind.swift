@@ -61,6 +61,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case dealings = 65
     case declaration = 66
     case reservedFacility = 67
+    case sponsorship = 68
 
     /// The name in a leaf's path.
     package var name: String {
@@ -86,7 +87,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
             .yield, .authorities, .pending, .reservation, .intake, .programme, .attestor,
             .verification, .certificate, .facility, .offer, .balance, .supply, .rate, .document,
             .sale, .review, .suspension, .recovery, .limit, .recall, .claim, .debt, .inspection,
-            .proposal, .restriction, .dealings, .declaration:
+            .proposal, .restriction, .dealings, .declaration, .sponsorship:
             String(describing: self)
         }
     }
@@ -95,7 +96,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     package var wordCount: Int {
         switch self {
         case .counters, .supply: 0
-        case .rate, .baselineGroup, .declaration: 1
+        case .rate, .baselineGroup, .declaration, .sponsorship: 1
         case .monthGroup, .restriction, .dealings, .reservedFacility: 2
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,

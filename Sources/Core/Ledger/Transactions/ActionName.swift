@@ -38,6 +38,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case inspect = 58
     case declare = 59
     case waiveAllowance = 60
+    case changeSponsor = 61
     case submitReads = 70
     case submitEvidence = 71
     case attest = 72
@@ -128,6 +129,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .inspect: .inspect
             case .declare: .declare
             case .waiveAllowance: .waiveAllowance
+            case .changeSponsor: .changeSponsor
             }
     }
 
@@ -153,7 +155,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             .settleSale:
             8
         case .setRate, .recordClaim, .recall, .inspect: 9
-        case .commentOnProposal, .declare, .waiveAllowance: 10
+        case .commentOnProposal, .declare, .waiveAllowance, .changeSponsor: 10
         }
     }
 }

@@ -1,5 +1,18 @@
 import Primitives
 
+extension ReadFile {
+    /// The names of the columns that have no effect on its readings.
+    package var ignoredColumns: [String] {
+        let unread: [String] =
+            isDerived
+            ? unreadPaymentColumns
+            : columns.names.indices.filter {
+                columns.role(of: $0) == nil && !columns.isFiltered($0)
+            }.map { columns.names[$0] }
+        return unread.filter { !$0.isEmpty }.map { $0.limited(to: 200) }
+    }
+}
+
 /// The columns of a file of readings, each with an example, for the user to check and assign.
 package struct ColumnOutline: Codable, Equatable, Sendable {
     /// One column and its use.

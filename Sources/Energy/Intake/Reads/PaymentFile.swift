@@ -5,22 +5,25 @@ package import Primitives
 ///
 /// All rows are in memory, since a payment ends with its device's next one wherever that stands.
 package struct PaymentFile: Sendable {
-    /// The time that a payment stands for.
+    /// One row.
     package struct Payment: Sendable {
         package let line: Int
         package let device: ExternalID
         package let start: Timestamp
-        /// The device's next payment, and no later than was paid for.
-        package fileprivate(set) var end: Timestamp
-        fileprivate let namesDays: Bool
+        /// Not above 0 for one of the ``reversals``.
+        package fileprivate(set) var days: Int
+        fileprivate let id: UInt64
+        package let namesDays: Bool
+
+        package var end: Timestamp {
+            Timestamp(start.rawValue + UInt64(days) * Timestamp.secondsPerDay)
+        }
+        package var entry: PaymentHistory.Payment { .init(id: id, paid: start, days: days) }
     }
 
     /// What a payment is for where it does not say so.
     package static let usualDays: UInt64 = 31
-    private static let dayNames = [
-        "paiddays", "dayspaid", "paidday", "creditdays", "daysofcredit", "daysbought",
-        "dayspurchased", "days",
-    ]
+
     private static let rowLimit = 1_000_000
 
     let table: TableFile
@@ -33,7 +36,10 @@ package struct PaymentFile: Sendable {
     /// Payments that failed or were reversed.
     private(set) var failedRows = 0
     /// Paid time that does not count, because the next payment came before it was over.
-    private(set) var overlapSeconds: UInt64 = 0
+    package var overlapSeconds: UInt64 = 0
+    /// The rows that take back an earlier payment.
+    package private(set) var reversals: [Payment] = []
+    package private(set) var ignoredColumns: [String] = []
 
     /// Nil for a table of another kind.
     package init?(_ table: TableFile, _ options: ReadOptions) throws(IntakeError) {
@@ -44,6 +50,7 @@ package struct PaymentFile: Sendable {
             headerLine: header.line, names: Header(header).names, start: .init(column: time),
             hasWindows: true, isOwn: true)
         columns.device = names.firstIndex(of: "deviceexternalid") ?? names.firstIndex(of: "device")
+        if columns.device == nil { columns.device = PaymentField.device.index(among: names) }
         try columns.findClient(options)
         guard columns.device != nil || options.deviceExternalID != nil else { throw .noDevice }
         try columns.findConditions(options)
@@ -55,18 +62,53 @@ package struct PaymentFile: Sendable {
         var dates = DateSurvey()
         for row in rows { dates.add(reader.text(time, row)) }
         reader.order = try dates.order(unless: options.dateOrder)
-        let days = PaymentFile.dayNames.compactMap { names.firstIndex(of: $0) }.first
-        failedRows = chosen.count - arrived.count
-        for row in arrived {
+        let places: [PaymentField: Int] = PaymentField.allCases.reduce(into: [:]) {
+            $0[$1] = $1.index(among: names)
+        }
+        let statuses: [Int] = PaymentStatus.columns(columns)
+        let used: [Int?] = Array(places.values) + statuses + [columns.device, columns.client]
+        ignoredColumns = names.indices.filter {
+            !used.contains($0) && !columns.isFiltered($0) && !names[$0].isEmpty
+        }.map { header.fields[$0] }
+        read(chosen, arrived: Set(arrived.map(\.line)), places, statuses: statuses)
+        refuseConflicts()
+    }
+
+    private mutating func read(
+        _ rows: [TableRecord], arrived: Set<Int>, _ places: [PaymentField: Int], statuses: [Int]
+    ) {
+        for row in rows {
+            let isReversed: Bool =
+                !reader.text(places[.reversal], row).isEmpty
+                || statuses.contains { PaymentStatus.isReversal(reader.text($0, row)) }
+            guard arrived.contains(row.line), !isReversed else {
+                failedRows += 1
+                let hasFailed: Bool = statuses.contains {
+                    PaymentStatus.isFailure(reader.text($0, row))
+                }
+                // Without an id, a failure may be another attempt of the same day.
+                if var reversal = try? payment(row, places),
+                    isReversed || hasFailed && reversal.id > 0
+                {
+                    reversal.days = isReversed ? 0 : PaymentHistory.Payment.failed
+                    reversals.append(reversal)
+                }
+                continue
+            }
             do {
-                payments.append(try payment(row, time: time, days: days))
+                payments.append(try payment(row, places))
                 if payments.last?.namesDays == false { assumedRows += 1 }
             } catch {
                 reader.prepared?[row.line] = .failure(error)
             }
         }
-        endWithTheNext()
     }
+
+    /// The rows that are left out or have a result, whatever that is.
+    package var rowCount: Int { failedRows + (reader.prepared?.count ?? 0) }
+
+    /// Leaves out a payment that another row has reversed or corrected.
+    package mutating func skipPayment() { failedRows += 1 }
 
     /// A title may stand above the header.
     private static func rows(
@@ -89,9 +131,13 @@ package struct PaymentFile: Sendable {
         return header.map { ($0, rows) }
     }
 
-    private func payment(_ row: TableRecord, time: Int, days: Int?) throws(RowProblem) -> Payment {
+    private func payment(_ row: TableRecord, _ places: [PaymentField: Int]) throws(RowProblem)
+        -> Payment
+    {
+        let days: Int? = places[.days]
+        let id: String = reader.text(places[.id], row)
         let device = try reader.device(of: row)
-        let start = try reader.told(time, row) { text throws(ValueProblem) in
+        let start = try reader.told(places[.time], row) { text throws(ValueProblem) in
             try WrittenTime(text, order: reader.order).moment(in: reader.options.timeZone)
         }
         let count = try reader.told(days, row) { text throws(ValueProblem) -> UInt64 in
@@ -107,16 +153,20 @@ package struct PaymentFile: Sendable {
         }
         return Payment(
             line: row.line, device: device, start: start,
-            end: Timestamp(start.rawValue + count * Timestamp.secondsPerDay),
+            days: Int(count),
+            id: PaymentHistory.Payment.hash(ofID: id),
             namesDays: !reader.text(days, row).isEmpty)
     }
 
-    private mutating func endWithTheNext() {
+    /// Without ids, two rows of one time are one payment, and must agree.
+    private mutating func refuseConflicts() {
         var kept: [Payment] = []
         payments.sort { ($0.device, $0.start, $0.line) < ($1.device, $1.start, $1.line) }
         for payment in payments {
             if let last = kept.last, last.device == payment.device {
-                guard last.start < payment.start else {
+                guard
+                    last.start < payment.start || last.days == payment.days || last.id != payment.id
+                else {
                     refuse(
                         payment,
                         Phrase(
@@ -124,10 +174,6 @@ package struct PaymentFile: Sendable {
                             ["line": last.line]))
                     continue
                 }
-                if last.namesDays, last.end > payment.start {
-                    overlapSeconds += last.end.rawValue - payment.start.rawValue
-                }
-                kept[kept.count - 1].end = min(last.end, payment.start)
             }
             kept.append(payment)
         }
@@ -138,14 +184,17 @@ package struct PaymentFile: Sendable {
         reader.prepared?[payment.line] = .failure(RowProblem(line: payment.line, message: reason))
     }
 
-    /// - Parameter energy: nil while the payment's time is not over.
-    package mutating func derive(_ energy: WattHours?, from payment: Payment) {
-        let value = energy.map {
-            RowReader.Value(
-                line: payment.line, device: payment.device, start: WrittenTime(payment.start),
-                end: WrittenTime(payment.end), energy: NanoWattHours($0),
-                kind: reader.options.kind, zone: .utc)
+    /// - Parameter readings: none while the payment's time is not over.
+    package mutating func derive(
+        _ readings: [(period: Range<Timestamp>, energy: WattHours)], from payment: Payment
+    ) {
+        let values: [RowReader.Outcome] = readings.map {
+            .value(
+                RowReader.Value(
+                    line: payment.line, device: payment.device, start: WrittenTime($0.lowerBound),
+                    end: WrittenTime($0.upperBound), energy: NanoWattHours($1),
+                    kind: reader.options.kind, zone: .utc))
         }
-        reader.prepared?[payment.line] = .success([value.map { .value($0) } ?? .blank(nil)])
+        reader.prepared?[payment.line] = .success(values.isEmpty ? [.blank(nil)] : values)
     }
 }

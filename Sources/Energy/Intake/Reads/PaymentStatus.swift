@@ -10,6 +10,26 @@ enum PaymentStatus {
         "declined", "rejected", "pending", "expired", "error", "void", "voided", "unpaid",
     ]
 
+    private static let reversals: Set<String> = [
+        "reversed", "reversal", "refunded", "void", "voided",
+    ]
+
+    static func columns(_ columns: ReadColumns) -> [Int] {
+        columns.names.indices.filter {
+            ColumnName([columns.names[$0]]).has(names) && !columns.isFiltered($0)
+        }
+    }
+
+    /// Whether a status takes back a payment that may have been sent before.
+    static func isReversal(_ text: String) -> Bool { reversals.contains(text.nameKey) }
+
+    /// Whether a payment is yet to arrive. An older export can say so of one that has.
+    static func isPending(_ text: String) -> Bool { ["pending", "unpaid"].contains(text.nameKey) }
+
+    static func isFailure(_ text: String) -> Bool {
+        failures.contains(text.nameKey) && !isPending(text)
+    }
+
     /// The rows without a failure in any column of status that the row filter does not settle.
     ///
     /// - Throws: a question if a row has a status that is neither a success nor a failure.
@@ -17,9 +37,7 @@ enum PaymentStatus {
         -> [TableRecord]
     {
         let columns = reader.columns
-        let places: [Int] = columns.names.indices.filter {
-            ColumnName([columns.names[$0]]).has(names) && !columns.isFiltered($0)
-        }
+        let places: [Int] = Self.columns(columns)
         for place in places {
             let texts = Set(rows.map { reader.text(place, $0) })
             let known = PaymentStatus.successes.union(PaymentStatus.failures).union([""])

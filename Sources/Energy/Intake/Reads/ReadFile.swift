@@ -91,6 +91,8 @@ package struct ReadFile: Sendable {
     package init(_ payments: PaymentFile) throws(IntakeError) {
         (table, columns, reader) = (payments.table, payments.reader.columns, payments.reader)
         (assumedRows, failedRows, isDerived) = (payments.assumedRows, payments.failedRows, true)
+        paymentRows = payments.rowCount
+        unreadPaymentColumns = payments.ignoredColumns
         overlapDays = payments.overlapSeconds / Timestamp.secondsPerDay
         try survey()
     }
@@ -102,6 +104,9 @@ package struct ReadFile: Sendable {
     /// Paid days that do not count, because the next payment came early.
     package private(set) var overlapDays: UInt64 = 0
     package private(set) var isDerived = false
+    /// All of them. One can have several readings.
+    package private(set) var paymentRows: Int = 0
+    private(set) var unreadPaymentColumns: [String] = []
 
     /// Whether the rows must be put in order first: a counter counts from the one before it, and
     /// portals like to begin with today.

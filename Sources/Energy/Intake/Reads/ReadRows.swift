@@ -84,7 +84,9 @@ package struct ReadRows {
                     lastDigit = min(lastDigit, value.lastDigit)
                     if file.columns.isConsumption { noteZone(of: value) }
                     guard var read = try read(value, record) else { continue }
-                    if file.columns.energies.first?.slot != nil { read.slot = slot }
+                    if file.columns.energies.first?.slot != nil || file.isDerived {
+                        read.slot = slot
+                    }
                     if file.table.hasPeriodColumns { read.slot = record.part + slot }
                     if value.isPower { read = try energy(ofPower: read, value) }
                     waiting.append(.success(read))

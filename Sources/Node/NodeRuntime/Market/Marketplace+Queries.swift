@@ -62,8 +62,14 @@ extension Marketplace: MarketGateway {
             let newestFirst: [MarketListing.Page] = (pages[AccountID(owner)] ?? [:]).values.sorted {
                 $0.record.value.entry > $1.record.value.entry
             }
+            let bundles: [MarketListing.Page] = stocks.values.filter {
+                $0.clients.contains(AccountID(owner))
+            }.flatMap { pages[$0.seller, default: [:]].values }.sorted {
+                $0.record.value.entry > $1.record.value.entry
+            }
+            let all: [MarketListing.Page] = newestFirst + bundles
             for device in own {
-                found[device.id] = newestFirst.first { $0.presentation.devices.contains(device.id) }
+                found[device.id] = all.first { $0.presentation.devices.contains(device.id) }
             }
         }
         return found
@@ -96,6 +102,9 @@ extension Marketplace: MarketGateway {
             guard try await page(number)?.seller.id == query.seller,
                 var stock = stocks[query.seller]
             else { return nil }
+            if query.sale == nil, query.irecs == nil, !stock.clients.isEmpty {
+                ranges = stock.sellable
+            }
             try await stock.scan(ranges, in: store)
             guard !stock.energy.isUnknown(for: number, among: ranges) else {
                 throw GatewayError.beforeHistory("which of the seller's D-RECs are from this page")

@@ -139,10 +139,12 @@ actor Marketplace {
     func refresh(_ sellers: Set<AccountID>) async throws {
         guard !sellers.isEmpty else { return }
         let now: Timestamp = vault.gateway.now
-        let (changes, ends) = try await store.read { access in
+        let (changes, ends) = try await store.read { [stocks] access in
             (
                 try SellerStock.LatestChanges(access, at: now),
-                try sellers.map { ($0, try access.endOfHistory(of: $0)) }
+                try sellers.map {
+                    ($0, try stocks[$0, default: SellerStock($0)].endOfHistory(in: access))
+                }
             )
         }
         func isCurrent(_ seller: AccountID, _ end: UInt64) -> Bool {

@@ -21,7 +21,7 @@ struct SellerStock: Sendable {
             devices = try access.end(of: [
                 .registerDevices, .updateDevice, .closeDevice, .handOverMeter, .replaceMeter,
                 .commitProfile, .reviewDocument, .suspendDevice, .answerReservation,
-                .changeReservation, .assignDevices,
+                .changeReservation, .assignDevices, .changeDelegation, .changeSponsor, .takeOver,
             ])
             sanctions =
                 try [access.end(of: [.suspendAccount, .approveAccount, .setAttestor])]
@@ -38,6 +38,9 @@ struct SellerStock: Sendable {
     private(set) var energy: PageEnergy = PageEnergy()
     private(set) var sellable: [DRECRange] = []
     private var irecs: [DRECRange] = []
+    /// The other owners of its pages' devices, and those of them that let it sell.
+    private var owners: Set<AccountID> = []
+    private(set) var clients: Set<AccountID> = []
     /// The end of the account's history; nil before the first update.
     private(set) var history: UInt64?
     private(set) var nextExpiry: UInt64 = .max
@@ -47,6 +50,10 @@ struct SellerStock: Sendable {
     private var hasOffers: Bool = false
 
     init(_ seller: AccountID) { self.seller = seller }
+
+    func endOfHistory(in access: ChainAccess) throws -> UInt64 {
+        try owners.union([seller]).reduce(0) { max($0, try access.endOfHistory(of: $1)) }
+    }
 
     func isCurrent(history end: UInt64, _ now: LatestChanges, at time: Timestamp) -> Bool {
         history == end && changes.sanctions == now.sanctions && changes.day == now.day
@@ -84,10 +91,22 @@ struct SellerStock: Sendable {
         _ pages: [MarketListing.Page], _ access: ChainAccess, at time: Timestamp
     ) throws -> SellerStock {
         var stock: SellerStock = self
-        stock.history = try access.endOfHistory(of: seller)
+
         stock.changes = try LatestChanges(access, at: time)
         stock.versions = pages.map(\.record.value.entry)
+        if stock.versions != versions, try access.account(seller)?.kind.maySponsor == true {
+            stock.owners = Set(
+                try pages.flatMap { try access.devicesByOwner($0.presentation.devices).keys }
+            ).subtracting([seller])
+        }
+        stock.history = try stock.endOfHistory(in: access)
+        stock.clients = try stock.owners.filter { try access.sells(seller, for: $0, at: time) }
         stock.sellable = pages.isEmpty ? [] : try access.sellable(of: seller, at: time)
+        if try !stock.clients.isEmpty && !access.isRestricted(seller, at: time) {
+            stock.sellable = try
+                (stock.sellable
+                + stock.clients.flatMap { try access.ownProduction(of: $0, at: time) }).merged
+        }
         stock.irecs = pages.isEmpty ? [] : try access.irecs(.possible, of: seller, at: time)
         let areFactsCurrent: Bool =
             stock.changes.devices == changes.devices && stock.changes.sanctions == changes.sanctions
@@ -106,7 +125,8 @@ struct SellerStock: Sendable {
             {
                 facts = known
             } else {
-                facts = try access.facts(about: listed, of: seller, at: time)
+                facts = try access.facts(
+                    about: listed, of: seller, clients: stock.clients, at: time)
             }
             stock.devices[page.record.number] = facts
             taken.formUnion(facts.all.devices)
@@ -167,7 +187,9 @@ struct SellerStock: Sendable {
     }
 
     private mutating func addRecalls(_ access: ChainAccess, at time: Timestamp) throws {
-        let recalls: [RecallRecord] = try access.recalls(of: seller, at: time).filter(\.isLive)
+        let recalls: [RecallRecord] = try ([seller] + clients.sorted()).flatMap {
+            try access.recalls(of: $0, at: time)
+        }.filter(\.isLive)
         let isRestricted: Bool = try access.isRestricted(seller, at: time)
         for index in listings.indices {
             let own: [RecallRecord] = recalls.filter {

@@ -37,6 +37,7 @@ package struct StoredRecords: RecordReader {
         }
         if case .account(let id) = subject {
             oversight.declaration = try access.declaration(of: id)
+            oversight.sponsorship = try access.sponsorship(of: id)
             if try access.account(id)?.kind.mayOwnDevices == true,
                 let parameters = try access.parameters(at: time)
             {
@@ -57,6 +58,11 @@ package struct StoredRecords: RecordReader {
             try access.standing(ofReviewer: AccountID(baseline.approval.reviewer)) == .active
         {
             oversight.coverage = baseline.approval
+        }
+        if baseline.hasEarlierApproval,
+            try access.standing(ofReviewer: AccountID(baseline.earlierApproval.reviewer)) == .active
+        {
+            oversight.earlierCoverage = baseline.earlierApproval
         }
         return oversight
     }

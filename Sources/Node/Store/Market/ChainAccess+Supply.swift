@@ -85,9 +85,29 @@ extension ChainAccess {
         ).map { DeviceID($0) }
     }
 
-    /// - Parameter owner: devices of other accounts are ignored; nil takes all.
+    /// Whether a client lets an aggregator sell its energy.
+    package func sells(_ seller: AccountID, for client: AccountID, at time: Timestamp) throws
+        -> Bool
+    {
+        guard try account(seller)?.kind.maySponsor == true,
+            try parameters(at: time)?.rules ?? 0 >= 10,
+            let value = try message(
+                ProtoDelegationValue.self, for: .delegation(from: client, to: seller))
+        else { return false }
+        return value.removedAt == 0 && KeyRoles(rawValue: value.roles).contains(.trading)
+    }
+
+    /// A client's sellable D-RECs of its own pools, by which its share is known later.
+    package func ownProduction(of client: AccountID, at time: Timestamp) throws -> [DRECRange] {
+        guard try account(client)?.status == .active else { return [] }
+        return try ranges(sellable(of: client, at: time)) { $0.owner == client.rawValue }
+    }
+
+    /// - Parameter owner: devices of accounts other than it and `clients` are ignored; nil takes
+    ///   all.
     package func facts(
-        about devices: [DeviceID], of owner: AccountID?, at time: Timestamp
+        about devices: [DeviceID], of owner: AccountID?, clients: Set<AccountID> = [],
+        at time: Timestamp
     ) throws -> MarketListing.Devices {
         var facts: MarketListing.Devices = MarketListing.Devices()
         var taken: [DeviceID] = []
@@ -96,7 +116,8 @@ extension ChainAccess {
         var workingWatts: [UInt64: [CountryCode: UInt64]] = [:]
         for id in devices {
             guard let device = try (self.device(id, at: time) ?? lastRevision(of: id))?.value,
-                owner?.rawValue ?? device.owner == device.owner,
+                owner?.rawValue ?? device.owner == device.owner
+                    || clients.contains(AccountID(device.owner)),
                 let country = CountryCode(device.details.country)
             else { continue }
             taken.append(id)
@@ -108,7 +129,9 @@ extension ChainAccess {
             facts.firstYear = min(
                 facts.firstYear, CivilDay(Timestamp(device.details.commissioned)).year)
             facts.watts += device.details.capacityWatts
-            if try !facts.hasFacility && baseline(of: id).facility != nil {
+            if clients.contains(AccountID(device.owner)) {
+                facts.clients.insert(AccountID(device.owner))
+            } else if try !facts.hasFacility && baseline(of: id).facility != nil {
                 facts.hasFacility = true
             }
             if device.details.source == .paymentEvent { facts.hasEstimates = true }

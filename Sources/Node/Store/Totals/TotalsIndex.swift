@@ -88,9 +88,19 @@ struct TotalsIndex {
         projects.removeAll()
     }
 
+    /// The account's own leaf goes on counting for the sponsor that registered it.
+    private mutating func countSponsor(_ key: StateKey, _ data: Data, sign: Int64) throws {
+        let value: ProtoSponsorshipValue = try access.decode(ProtoSponsorshipValue.self, data, key)
+        sums.add(1, .sponsored, key.word0, of: value.sponsor, sign: sign)
+        if let first = try access.account(AccountID(key.word0))?.sponsor, first > 0 {
+            sums.add(1, .sponsored, key.word0, of: first, sign: -sign)
+        }
+    }
+
     private mutating func count(_ key: StateKey, _ data: Data, sign: Int64) throws {
         switch key.kind {
         case .device: try devices.revise(key.word0)
+        case .sponsorship: try countSponsor(key, data, sign: sign)
         case .account:
             let account = try access.decode(ProtoAccountValue.self, data, key)
             for delegate in account.delegates {

@@ -19,7 +19,7 @@ struct KeysView {
         PortalPage(
             Phrase("Keys and recovery"), menu: .people, hasProblems: form.hasProblems,
             body: form.notice + .columns(sheet, requestFile)
-                + (account.kind.maySponsor ? clientRecovery : .empty))
+                + (account.kind.maySponsor ? clientRecovery : .empty) + sponsor)
     }
 
     private func form(_ procedure: Procedure, _ fixed: [RequestField: String] = [:])
@@ -70,6 +70,22 @@ struct KeysView {
                     .keys, tr("Show its contents"), files: true, isPrimary: false,
                     .hidden("do", "admit")
                         + form.html([.init("file", tr("Request file"), .input("file"))])))
+    }
+
+    private var sponsor: HTML {
+        let change: ProcedureForm = form(.changeSponsor)
+        if account.kind.maySponsor {
+            return .card(
+                tr("Take over a client"), note: tr("The client can change to you within 30 days."),
+                change.html(tr("Agree to sponsor it"), change.required(.client)))
+        }
+        guard account.kind.mayBeIndividual else { return .empty }
+        return .card(
+            tr("Change of sponsor"),
+            note: tr("Ask the new sponsor to agree first. Its consent lasts 30 days."),
+            change.html(
+                tr("Change the sponsor"),
+                .field(change.field(.to, label: tr("New sponsor"), isRequired: true))))
     }
 
     private var clientRecovery: HTML {

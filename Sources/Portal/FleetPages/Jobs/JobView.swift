@@ -122,6 +122,7 @@ struct JobView {
                     "{energy} kWh have no approval, and get the lowest grade for good: Declared.",
                     ["energy": PhraseValue.number(counts.declaredWattHours.thousandth)]))
         }
+        lines += model.job.result?.notes.map { HTML($0) } ?? []
         lines += model.pausingRecalls.map {
             .link(
                 .recall($0),

@@ -2,6 +2,7 @@ import Client
 import FormData
 import Foundation
 import Ledger
+import LedgerSchema
 import PortalCore
 import PortalImports
 import PortalKit
@@ -22,10 +23,22 @@ struct ReadingsPage: VisitorPage {
             deviceNames: try await store.suggestions(for: visitor.account),
             files: try await JobListModel(query, limit: 10, store), values: values,
             problems: problems)
-        return .page(ReadingsView(model: model).page)
+        var view: ReadingsView = .init(model: model)
+        if visitor.roles.contains(.devices) {
+            view.creditAddsUp =
+                try await client.get(.account(visitor.account)).declaration?.creditAddsUp == true
+        }
+        return .page(view.page)
     }
 
     func take(_ values: FormValues) async throws -> PortalAnswer {
+        if values["do"] == Procedure.declare.rawValue {
+            var form: FileForm = .init()
+            form.values = values
+            return try await perform(form, at: .readings) {
+                redirect(to: .readings, saying: $0.notice)
+            }
+        }
         guard visitor.roles.contains(.metering) else { return Upload.forbidden }
         var problems: [String: String] = [:]
         guard let reading = SingleReading(values, now: context.clock.now, &problems) else {

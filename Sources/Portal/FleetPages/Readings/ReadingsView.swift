@@ -1,4 +1,5 @@
 import FormData
+import LedgerSchema
 import Localization
 import Markup
 import PortalCore
@@ -21,6 +22,9 @@ struct ReadingsModel {
 struct ReadingsView {
     let model: ReadingsModel
 
+    /// Nil if the user cannot change it.
+    var creditAddsUp: Bool?
+
     var page: PortalPage {
         let files = JobListView(model: model.files).card
         let refusal = tr(
@@ -33,7 +37,24 @@ struct ReadingsView {
             actions: model.mayUpload ? JobView.steps(.reads, current: 0) : .empty,
             hasProblems: !model.problems.isEmpty,
             body: (model.mayUpload ? .split(upload, aside: single) : .notice(refusal, .neutral))
-                + files)
+                + files + credit)
+    }
+
+    private var credit: HTML {
+        guard let creditAddsUp else { return .empty }
+        let form: ProcedureForm = .init(
+            .declare, at: .readings, FormState(),
+            fixed: [.creditAddsUp: creditAddsUp ? "no" : "yes"])
+        return form.folded(
+            tr("Pay-as-you-go devices"),
+            creditAddsUp ? tr("Stop adding up credit") : tr("Let credit add up"),
+            .paragraph(
+                creditAddsUp
+                    ? tr("A customer who pays early keeps the unused days. This is public.")
+                    : tr("A payment now counts until the next one, and its unused days are lost."))
+                + .note(
+                    tr("This holds for the account’s own devices. Each client has its own setting.")
+                ))
     }
 
     private var upload: HTML {

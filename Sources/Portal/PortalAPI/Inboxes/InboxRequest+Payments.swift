@@ -11,7 +11,8 @@ extension InboxRequest {
         var body: ProspectBody = ProspectBody()
         var batch: [ProspectPayment] = []
         var rows: Int = 0
-        var refused: Int = 0
+        var result: ImportResult = .init()
+        var unread: Set<String> = []
         var dropped: Int = 0
         var problem: String?
         do {
@@ -19,13 +20,15 @@ extension InboxRequest {
                 for row in try await parsing.run({ try body.feed(chunk) }) {
                     rows += 1
                     switch row {
-                    case .success(let payment): batch.append(payment)
+                    case .success(let payment):
+                        batch.append(payment)
+                        if unread.count < 100 { unread.formUnion(payment.ignoredFields) }
                     case .failure(let reason):
-                        refused = refused + 1
+                        result.refused += 1
                         problem = problem ?? "row \(rows): \(reason.rawValue)"
                     }
                     if batch.count == InboxWriter.rowsAtOnce {
-                        dropped += try await storage.store(batch)
+                        dropped += try await storage.store(batch, counting: &result)
                         batch = []
                     }
                 }
@@ -40,7 +43,7 @@ extension InboxRequest {
                 """
             )
         }
-        dropped += try await storage.store(batch)
+        dropped += try await storage.store(batch, counting: &result)
         try await storage.wake()
         guard dropped == 0 else {
             throw InboxResponse(
@@ -51,13 +54,17 @@ extension InboxRequest {
                 """
             )
         }
-        problem = problem.map { "\($0) (\(refused) refused)" }
-        return InboxResponse(
-            status: .created,
-            json: [
-                "accepted": .integer(Int64(rows - refused)), "refused": .integer(Int64(refused)),
-                "error": problem.map { .string($0) } ?? .null,
-            ], problem: problem)
+        result.ignoredFields = unread.sorted()
+        return Self.response(result, problem: problem.map { "\($0) (\(result.refused) refused)" })
+    }
+
+    private static func response(_ result: ImportResult, problem: String?) -> InboxResponse {
+        let json: CanonicalJSON = [
+            "accepted": .integer(Int64(result.kept + result.known + result.ignored)),
+            "refused": .integer(Int64(result.refused)),
+            "error": problem.map { .string($0) } ?? .null, "result": .object(result.members),
+        ]
+        return InboxResponse(status: .created, json: json, problem: problem)
     }
 
     /// The other imports carry personal data, and too little to register a device.

@@ -40,7 +40,7 @@ package struct PlatformImport {
     package var isPreview: Bool = true
     package var notify: (Event) -> Void = { _ in }
 
-    var client: NodeClient { signer.client }
+    package var client: NodeClient { signer.client }
     var store: PortalStore { authenticator.store }
 
     /// - Parameter folder: the portal's.

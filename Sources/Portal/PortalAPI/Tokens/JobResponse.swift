@@ -10,6 +10,7 @@ struct JobResponse: TokenResponse {
     private let job: Job
     private let refusals: [RefusedRow]
     private let hasRefusedRows: Bool
+    private let devices: [NumberedDevice]?
 
     static func path(_ id: some CustomStringConvertible) -> String { "/v1/jobs/\(id)" }
     static func refusedRowsPath(_ id: some CustomStringConvertible) -> String {
@@ -22,6 +23,7 @@ struct JobResponse: TokenResponse {
             throw TokenProblem(.unprocessableContent, job.problem?.parameterText ?? "")
         }
         self.job = job
+        devices = job.state == .done ? files.devices(ofJob: job.id) : nil
         hasRefusedRows = job.state != .waiting && FileStatus(path: files.refusals(job.id)) != nil
         refusals = hasRefusedRows ? files.refusedRows(job.id) : []
     }
@@ -36,19 +38,13 @@ struct JobResponse: TokenResponse {
             case .done: "done"
             case .stopped: "stopped"
             }
-        let rows = refusals.map { row -> CanonicalJSON in
-            [
-                "line": .integer(Int64(row.line)),
-                "device": row.device.map { .string($0) } ?? .null,
-                "refusal": row.code.map { .integer(Int64($0.rawValue)) } ?? .null,
-                "reason": .string(row.problem.parameterText),
-            ]
-        }
+
         var members: [String: CanonicalJSON] = [
             "id": .integer(job.id), "job": .string(JobResponse.path(job.id)), "state": state,
             "recorded": .integer(Int64(job.counts.recorded)),
             "known": .integer(Int64(job.counts.known)),
-            "refused": .integer(Int64(job.counts.refused)), "refusals": .array(rows),
+            "refused": .integer(Int64(job.counts.refused)),
+            "refusals": .array(refusals.map(\.json)),
             "refusedRows": hasRefusedRows ? .string(JobResponse.refusedRowsPath(job.id)) : .null,
             "reason": job.problem.map { .string($0.parameterText) } ?? .null,
         ]
@@ -56,6 +52,18 @@ struct JobResponse: TokenResponse {
         if job.counts.declaredWattHours > 0 {
             members["declaredWattHours"] = .unsigned(job.counts.declaredWattHours)
         }
+        members["devices"] = devices.map { .array($0.map(\.json)) }
+        members["result"] = job.result.map { .object($0.members) }
         return .object(members)
+    }
+}
+
+extension RefusedRow {
+    var json: CanonicalJSON {
+        [
+            "line": .integer(Int64(line)), "device": device.map { .string($0) } ?? .null,
+            "refusal": code.map { .integer(Int64($0.rawValue)) } ?? .null,
+            "reason": .string(problem.parameterText),
+        ]
     }
 }

@@ -16,7 +16,7 @@ struct NoticesResponse: TokenResponse {
     init(_ request: TokenRequest, portal address: String) async throws {
         let caller = request.caller
         let authenticator = request.authenticator
-        let account: AccountID = try await request.account(requiringAnyOf: .all)
+        let account: AccountID = try await request.account(requiringAnyOf: caller.roles)
         let cursor: String? = FormValues(encoded: request.http.uri.query ?? "").filled("cursor")
         guard let before = cursor == nil ? Int64.max : cursor.flatMap({ Int64($0) }) else {
             throw TokenProblem(.badRequest, "The cursor must be the `next` of an earlier page.")

@@ -73,9 +73,32 @@ extension TokenRequest {
     }
 
     func perform(_ procedure: Procedure) async throws -> ResultResponse {
-        let business: Business = try await business(procedure.roles)
+        let narrowed: KeyRoles? =
+            caller.roles == caller.keyRoles ? nil : Self.rolesWithoutAdmin[procedure]
+        let business: Business = try await business(narrowed ?? procedure.roles)
         return try await withForm(procedure.allFields.map(\.rawValue)) {
-            try await perform(procedure, $0, business)
+            if narrowed != nil { try await requireNoAdministration(procedure, $0.values, business) }
+            return try await perform(procedure, $0, business)
+        }
+    }
+
+    /// The procedures that a token for clients needs, although its admin key could do more with
+    /// them.
+    private static let rolesWithoutAdmin: [Procedure: KeyRoles] = [
+        .send: .devices, .deliver: .trading, .cancel: .trading, .changeSponsor: .devices,
+    ]
+
+    private func requireNoAdministration(
+        _ procedure: Procedure, _ values: FormValues, _ business: Business
+    ) async throws {
+        let isOrdinary: Bool =
+            switch procedure {
+            case .send: values.filled("devices") != nil
+            case .changeSponsor: values.filled("client") != nil
+            default: try await !context.client.get(.account(business.account)).kind.mayHoldSeats
+            }
+        guard isOrdinary, values.filled("thread") == nil else {
+            throw TokenProblem(.forbidden, "This token may not do that for \(business.account).")
         }
     }
 

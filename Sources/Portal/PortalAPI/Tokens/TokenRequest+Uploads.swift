@@ -20,13 +20,18 @@ extension TokenRequest {
     private var isJSON: Bool { http.headers[.contentType]?.lowercased().contains("json") ?? false }
 
     /// Records a table of devices or readings in the same way as a user's upload.
-    func upload(_ kind: Job.Kind) async throws -> JobResponse {
+    func upload(_ kind: Job.Kind, isDryRun: Bool = false) async throws -> any TokenResponse {
         let account = try await account(requiringAnyOf: kind.roles)
         let query = FormValues(encoded: http.uri.query ?? "")
         let known = (kind == .reads ? ReadChoices.names : [ReadChoices.clientsName]) + ["replace"]
         if let other = query.filled.first(where: { !known.contains($0.name) }) {
             throw TokenProblem(.badRequest, unknown: other.name, among: known)
         }
+        // A misspelt yes must not spend the allowance.
+        guard ["", "yes", "no"].contains(query[ReadChoices.waitName]) else {
+            throw TokenProblem(.badRequest, "wait must be yes or no.")
+        }
+        if isDryRun { return try await dryRun(kind, for: account, query) }
         let path = jobs.files.temporary()
         defer { try? FileManager.default.removeItem(atPath: path) }
         let created: CreatedResource = try await once(await receive(to: path, for: account)) {
@@ -74,7 +79,7 @@ extension TokenRequest {
     /// Writes the body to a file, JSON as a table.
     ///
     /// - Returns: the hash of the file.
-    private func receive(to path: String, for account: AccountID) async throws -> [UInt8] {
+    func receive(to path: String, for account: AccountID) async throws -> [UInt8] {
         let handle = try UploadFiles.create(path)
         defer { try? handle.close() }
         let limit = isJSON ? TokenRequest.jsonLimit : UploadFiles.byteLimit

@@ -23,12 +23,13 @@ struct TokenRoutes: Sendable {
 
     private static let submissions: [String: Submission] = [
         "devices": .upload(.devices), "readings": .upload(.reads), "reads": .upload(.reads),
+        "payments": .upload(.reads),
         "transfers": .trading(.transfer), "trades": .trading(.transfer),
         "redemptions": .trading(.redemption), "reservations": .trading(.reservation),
     ]
 
     private static let postNames: [String] = [
-        ["accounts"], Array(submissions.keys), Procedure.allCases.map(\.rawValue),
+        ["accounts", "attestations"], Array(submissions.keys), Procedure.allCases.map(\.rawValue),
         ClaimOperation.allCases.map(\.rawValue),
     ].flatMap { $0 }
 
@@ -56,7 +57,11 @@ struct TokenRoutes: Sendable {
         for (name, submission) in TokenRoutes.submissions {
             let path: String = "\(acting)/\(name)"
             switch submission {
-            case .upload(let kind): direct(.post, path) { try await $0.upload(kind).response }
+            case .upload(let kind):
+                direct(.post, path) { try await $0.upload(kind).response }
+                direct(.post, "\(acting)/dry-run/\(name)") {
+                    try await $0.upload(kind, isDryRun: true).response
+                }
             case .trading(let kind): route(.post, path) { try await $0.sign(kind) }
             }
         }
@@ -64,6 +69,7 @@ struct TokenRoutes: Sendable {
             route(.post, "\(acting)/\(procedure.rawValue)") { try await $0.perform(procedure) }
         }
         route(.post, "\(acting)/accounts") { try await $0.registerAccount() }
+        direct(.post, "\(acting)/attestations") { try await $0.attest().response }
         route(.get, "\(acting)/sales") { try await $0.sales() }
         route(.get, "\(acting)/sales/{id}") {
             ResultResponse(json: .object(try await $0.business(.trading).report($0.number)))
@@ -90,9 +96,8 @@ struct TokenRoutes: Sendable {
         route(.get, "\(acting)/devices/{externalId}") { try await $0.findDevice() }
         route(.get, "\(acting)/notifications") { try await NoticesResponse($0, portal: address) }
         route(.get, JobResponse.path("{id}")) { try JobResponse(await $0.job(), files: jobs.files) }
-        router.get(RouterPath(JobResponse.refusedRowsPath("{id}"))) { request, context in
-            try await refusedRows(request, context.parameters)
-        }
+        let refused: RouterPath = .init(JobResponse.refusedRowsPath("{id}"))
+        router.get(refused) { try await refusedRows($0, $1.parameters) }
     }
 
     private func refusedRows(_ request: Request, _ parameters: Parameters) async throws -> Response

@@ -35,7 +35,7 @@ extension LedgerNews {
         }
         let kinds: [ProtoDocumentKind: NoticeKind] = [
             .request: .requestReceived, .message: .saleMessage, .evidence: .papersReceived,
-            .case: .caseMessage,
+            .case: .caseMessage, .share: .shareReceived,
         ]
         guard !document.withdrawn, let kind = kinds[document.kind] else { return [] }
         return document.readers.map { to($0, kind).linking(document.kind, document.thread) }

@@ -57,7 +57,18 @@ struct LedgerNews: Equatable, Sendable {
                 }
             return access(event, body) + results(event) + byOthers
         }
-        return effects + proposals
+        return effects + proposals + sponsors(body.changeSponsor, by: actor)
+    }
+
+    private static func sponsors(_ change: ProtoChangeSponsor, by actor: AccountID) -> [LedgerNews]
+    {
+        let told: [(UInt64, NoticeKind)] = [
+            (change.client, .sponsorOffered), (change.sponsor, .clientJoined),
+            (change.former, .clientLeft),
+        ]
+        return told.filter { $0.0 > 0 }.map {
+            LedgerNews(kind: $1, audience: .account(AccountID($0)), party: actor)
+        }
     }
 
     static func to(_ account: UInt64, _ kind: NoticeKind, _ amount: UInt64 = 1) -> Self {
@@ -72,7 +83,8 @@ struct LedgerNews: Equatable, Sendable {
             var news: Self = to(change.account, change.roles == 0 ? .accessEnded : .accessGranted)
             news.key = PublicKey(bytes: change.publicKey)
             return [news]
-        case (.delegationChanged(let change), .changeDelegation):
+        case (.delegationChanged(let change), .changeDelegation),
+            (.delegationChanged(let change), .changeSponsor):
             var news: Self = to(change.account, change.roles == 0 ? .accessEnded : .accessGranted)
             news.party = AccountID(change.delegate)
             return [news]

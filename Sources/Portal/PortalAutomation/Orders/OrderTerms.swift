@@ -9,6 +9,12 @@ package enum OrderTerms: Equatable, Sendable {
     case move(MonthlyOrder)
     /// Requests registry certificates for the whole MWh that a reservation has delivered.
     case request(reservation: UInt64, programme: UInt64, OrderFrequency)
+    /// A reviewer's standing approval, which has no schedule.
+    case approve(ProductLine)
+
+    package var productLine: ProductLine? {
+        if case .approve(let line) = self { line } else { nil }
+    }
 
     var frequency: OrderFrequency {
         if case .request(_, _, let frequency) = self { frequency } else { .monthly }
@@ -42,10 +48,15 @@ extension OrderTerms: Codable {
         var programme: String?
         var issuance: String?
         var anyYear: String?
+        var line: ProductLine?
     }
 
     package init(from decoder: any Decoder) throws {
         let stored = try Stored(from: decoder)
+        if let line = stored.line {
+            self = .approve(line)
+            return
+        }
         func number(_ text: String?) -> UInt64? { text.flatMap { UInt64(decimal: $0) } }
         if let reservation = number(stored.reservation), let programme = number(stored.programme),
             let frequency = stored.issuance.flatMap(OrderFrequency.init(rawValue:))
@@ -79,6 +90,7 @@ extension OrderTerms: Codable {
     package func encode(to encoder: any Encoder) throws {
         var stored: Stored
         switch self {
+        case .approve(let line): stored = Stored(line: line)
         case .request(let reservation, let programme, let frequency):
             stored = Stored(
                 deed: "request", reservation: "\(reservation)", programme: "\(programme)",

@@ -10,19 +10,21 @@ package struct Orders: Sendable {
 
     package init(_ context: PortalContext) { self.context = context }
 
-    /// Stores an order with a new trading key.
+    /// Stores an order with a new key.
     ///
     /// - Returns: whether the ledger has yet to confirm the key.
     package func add(_ terms: OrderTerms, for account: AccountID, by signer: Signer) async throws
         -> Bool
     {
         let transaction: String? = try await context.keys.issue(
-            .trading, at: StandingOrder.place, by: signer
+            terms.productLine == nil ? .trading : .attesting, at: StandingOrder.place, by: signer
         ) { key in
             // A delegate's order has a key of the delegate, but belongs to the client.
             try await context.store.add(
                 terms, PersonKey(publicKey: key.publicKey, account: account, seed: key.seed),
-                next: terms.frequency.time(after: context.clock.seconds))
+                next: terms.productLine == nil
+                    ? terms.frequency.time(after: context.clock.seconds)
+                    : Timestamp.maximum.rawValue)
         }
         return transaction != nil
     }

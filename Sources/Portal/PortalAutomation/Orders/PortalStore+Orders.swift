@@ -1,8 +1,10 @@
 import Client
 import Foundation
 import GRDB
+import Localization
 package import PortalCore
 package import Primitives
+import Workflows
 
 /// The due orders of one account.
 struct DueOrders: Hashable, Sendable {
@@ -36,7 +38,34 @@ extension PortalStore {
     }
 
     package func orders(of account: AccountID) async throws -> [StandingOrder] {
-        try await read("SELECT * FROM standing_order WHERE account = \(account) ORDER BY id") {
+        try await orders(where: "account = \(account) AND next != \(Timestamp.maximum.rawValue)")
+    }
+
+    /// Also those that have ended, which have a result.
+    package func standingApprovals() async throws -> [StandingOrder] {
+        try await orders(where: "next = \(Timestamp.maximum.rawValue)")
+    }
+
+    func stop(
+        _ order: StandingOrder, on papers: LogIndex, because reason: Phrase,
+        notifying accounts: Set<AccountID>
+    ) async throws {
+        let result: Data = try JSONEncoder().encode(OrderResult(status: .refused, phrase: reason))
+        let note: String = .init(decoding: result, as: UTF8.self)
+        let notices: [Notice] =
+            accounts
+            .map {
+                Notice(
+                    kind: .productLineStopped, account: $0, source: "order \(order.id)",
+                    time: clock.now, page: .paper(papers))
+            }
+        try await write(
+            "UPDATE standing_order SET note = \(note) WHERE id = \(order.id)",
+            notifying: notices)
+    }
+
+    private func orders(where condition: SQL) async throws -> [StandingOrder] {
+        try await read("SELECT * FROM standing_order WHERE \(condition) ORDER BY id") {
             row in
             guard let key = row.key("public_key") else { return nil }
             let terms: String = row["terms"]

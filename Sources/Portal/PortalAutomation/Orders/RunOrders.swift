@@ -114,6 +114,7 @@ final class RunOrders: Routine {
         }
         let signer = context.signer(order.account, key)
         switch order.terms {
+        case .approve: return nil
         case .move(let terms):
             return try await MonthlyRun(order: order, terms: terms, context: context).run(
                 by: signer)

@@ -4,7 +4,7 @@ package import Primitives
 /// Work with an account's certificates that the portal repeats on a schedule.
 package struct StandingOrder: Sendable {
     let id: Int64
-    let account: AccountID
+    package let account: AccountID
     /// The order's own trading key. Its seed is encrypted with the node's key.
     package let publicKey: PublicKey
     let seed: [UInt8]

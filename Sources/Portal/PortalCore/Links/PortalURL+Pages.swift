@@ -95,6 +95,7 @@ extension PortalURL {
         case .request, .message: .sales
         case .claim: .reports
         case .registry: .registryCertificates
+        case .share: .earnings
         case .case, .unspecified, .UNRECOGNIZED: .cases
         }
     }
@@ -106,6 +107,7 @@ extension PortalURL {
         case .request, .message: .sale(number)
         case .claim: .reports
         case .registry: .registryCertificates
+        case .share: .earnings
         case .case, .unspecified, .UNRECOGNIZED: .caseThread(number)
         }
     }

@@ -14,7 +14,7 @@ extension NoticeKind {
             Phrase(
                 "{energy} kWh were issued without an approval, with the grade Declared",
                 ["energy": PhraseValue.number(amount.thousandth)])
-        default: nil
+        default: aboutClients(amount, name)
         }
     }
 }

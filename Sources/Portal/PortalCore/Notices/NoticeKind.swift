@@ -33,6 +33,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     case certificatesRecalled, recallOpened, replacementsOwed, recallAppealed, recallUpheld
     case recallDismissed, certificatesReplaced, approvalStopped, megawattApproved
     case registryStep, registryReminder, registrarSilent, issuedAsDeclared
+    case sponsorOffered, clientJoined, clientLeft, shareReceived, productLineStopped,
+        paymentsRefused
 
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
@@ -63,6 +65,11 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         fileprivate static var registryStep: Rule {
             .init(.trading, [.trading, .attesting], .singleUntilMany, .registryCertificates)
         }
+        fileprivate static var keys: Rule { .init(.security, .admin, .single, .keys) }
+        fileprivate static var clients: Rule { .init(.administration, .admin, .summed, .clients) }
+        fileprivate static var departure: Rule { .init(.administration, .all, .single, .clients) }
+        fileprivate static var login: Rule { .init(.security, .all, .single, .settings) }
+        fileprivate static var loss: Rule { .init(.security, .trading, .summed, .certificates) }
         fileprivate static var holdings: Rule { .init(.trading, .trading, .summed, .certificates) }
         fileprivate static var standing: Rule {
             .init(.security, [.trading, .attesting], .summed, .certificates)
@@ -77,9 +84,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .accessGranted, .accessEnded: Rule(.security, .admin, .single, .people)
         case .accountRecovered: Rule(.security, .all, .single, .help)
         case .accountApproved, .accountSuspended: Rule(.security, .all, .single, .overview)
-        case .passwordChanged, .codesTurnedOn, .codesTurnedOff, .mailRejected:
-            Rule(.security, .all, .single, .settings)
-        case .recoveryPending, .recoveryChanged: Rule(.security, .admin, .single, .keys)
+        case .passwordChanged, .codesTurnedOn, .codesTurnedOff, .mailRejected: .login
+        case .recoveryPending, .recoveryChanged, .sponsorOffered: .keys
         case .pageWithdrawn, .deviceSuspended, .deviceReinstated:
             Rule(.security, [.admin, .devices], .single, .projects)
         case .requestReceived, .saleMessage: Rule(.trading, .trading, .singleUntilMany, .sales)
@@ -87,14 +93,13 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             .paymentDue, .paymentOverdue, .invoiceDue:
             Rule(.trading, .trading, .single, .sales)
         case .papersReceived, .papersApproved, .approvalRevoked, .approvalsAnnounced,
-            .approvalStopped:
+            .approvalStopped, .productLineStopped:
             Rule(.administration, [.devices, .attesting], .singleUntilMany, .papers)
         case .caseMessage: Rule(.administration, .admin, .singleUntilMany, .cases)
         case .reportReceived: Rule(.administration, .admin, .summed, .cases)
         case .portalRestored, .loginLocked: Rule(.security, .admin, .single, .help.at("restored"))
         case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
-        case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
-            Rule(.security, .trading, .summed, .certificates)
+        case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled: .loss
         case .certificatesDoubted, .certificatesCleared: .standing
         case .certificatesRecalled, .recallUpheld, .recallDismissed, .certificatesReplaced,
             .replacementsOwed:
@@ -108,7 +113,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .orderDone, .orderFailed: Rule(.trading, .trading, .single, .orders)
         case .reservationRequested, .reservationAccepted, .reservationDeclined, .reservationChanged:
             Rule(.trading, .trading, .summed, .reservations)
-        case .importDone, .importRefusedRows, .importStopped, .sourceFailed:
+        case .importDone, .importRefusedRows, .importStopped, .sourceFailed, .paymentsRefused:
             Rule(.readings, [.devices, .metering], .single, .overview)
         case .sourceStopped, .sourceReset, .sourceUnknownDevices, .sourceNewSites, .sourceSilent,
             .sourceRefused, .sourceDiffers:
@@ -121,7 +126,9 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .reviewsWaiting: Rule(.oversight, .attesting, .single, .reviews)
         case .attestationsWaiting: Rule(.oversight, .attesting, .single, .attestations)
         case .registryRequestsWaiting: Rule(.oversight, .attesting, .single, .registry)
-        case .applicationReceived: Rule(.administration, .admin, .summed, .clients)
+        case .applicationReceived: .clients
+        case .clientJoined, .clientLeft: .departure
+        case .shareReceived: Rule(.trading, .trading, .summed, .earnings)
         case .applicationAccepted, .applicationDeclined: .applicationAnswer
         case .tokenExpiring: Rule(.administration, .admin, .single, .people)
         case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
@@ -145,7 +152,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
             .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
             .deviceSuspended, .pageWithdrawn, .approvalRevoked, .approvalStopped, .paymentOverdue,
-            .sourceStopped,
+            .productLineStopped, .paymentsRefused, .sourceStopped,
             .sourceSilent, .sourceRefused, .sourceDiffers, .certificatesDoubted,
             .certificatesRecalled, .recallOpened, .replacementsOwed, .portalRestored, .loginLocked:
             true

@@ -90,5 +90,8 @@ package enum PortalSchema {
         migrator.registerMigration("21: declared energy of uploads") { db in
             try db.execute(sql: "ALTER TABLE job ADD COLUMN declared INTEGER NOT NULL DEFAULT 0")
         }
+        migrator.registerMigration("22: kept payments, results of uploads") { db in
+            for change in paymentChanges { try db.execute(sql: change) }
+        }
     }
 }

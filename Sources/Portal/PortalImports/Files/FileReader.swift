@@ -62,6 +62,16 @@ package final class FileReader: Sendable {
         return found
     }
 
+    package func dryRun(_ file: UploadedFile, _ kind: Job.Kind) async throws -> DryRun {
+        let outcome: Outcome = try await inTurn(of: file.account) {
+            try await attempt(.dryRun(file, ofDevices: kind == .devices))
+        }
+        guard case .dryRun(let found) = try outcome.get().findings else {
+            throw FileReader.otherAnswer
+        }
+        return found
+    }
+
     func validate(_ file: UploadedFile) async throws {
         _ = try await inTurn(of: file.account) { try await attempt(.validate(file)) }.get()
     }

@@ -12,6 +12,7 @@ package struct FileTask: ChildTask {
         case outline(path: String, sheet: String?)
         /// Checks that a file has readings, without a dry run.
         case validate(UploadedFile)
+        case dryRun(UploadedFile, ofDevices: Bool)
         case comparison(path: String, evidence: UInt64, choices: ReadChoices)
         /// Compares with all entries that lack the attestation of the file's account.
         case waiting(UploadedFile, owner: AccountID?)
@@ -24,6 +25,7 @@ package struct FileTask: ChildTask {
         case devices(DeviceFindings)
         case comparison(ComparisonFindings)
         case waiting(WaitingFindings)
+        case dryRun(DryRun)
         case converted(hash: [UInt8])
         case outline(ColumnOutline)
         case done
@@ -41,6 +43,7 @@ package struct FileTask: ChildTask {
     var path: String {
         switch work {
         case .readings(let file, _), .devices(let file, _), .validate(let file),
+            .dryRun(let file, _),
             .waiting(let file, _):
             file.path
         case .outline(let path, _), .comparison(let path, _, _),
@@ -62,6 +65,10 @@ package struct FileTask: ChildTask {
         case .outline(let path, let sheet):
             let table = try TableFile(path: path, sheet: sheet).forReadings(ReadOptions())
             return .outline(try ColumnOutline(table))
+        case .dryRun(let file, let ofDevices):
+            return .dryRun(
+                try await ofDevices ? DryRun(devices: file, client) : DryRun(readings: file, client)
+            )
         case .validate(let file):
             _ = try await file.readings(client)
             return .done

@@ -34,7 +34,7 @@ enum JSONTable {
     static func text(_ bytes: Data) -> String? {
         var body = try? JSONSerialization.jsonObject(with: bytes)
         // Some generated clients cannot send a bare array to a route that also takes files.
-        if let object = body as? [String: Any], Array(object.keys) == ["rows"] {
+        if let object = body as? [String: Any], [["rows"], ["data"]].contains(Array(object.keys)) {
             body = object.values.first
         }
         guard let rows = body as? [[String: Any]],

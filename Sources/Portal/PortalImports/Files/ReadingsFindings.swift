@@ -55,6 +55,7 @@ package struct ReadingsFindings: Codable, Sendable {
     package var evidence = GenerationEvidence()
     package var counts: [ReadForecast.Outcome: Int] = [:]
     package var refusals = RefusalSummary()
+    package var result: ImportResult = .init()
     package var corrections = Corrections()
     package var period: ClosedRange<Timestamp>?
     package var owners: [Owner] = []
@@ -85,13 +86,17 @@ extension ReadingsFindings {
             }
         }
         describe(file)
+        result = ImportResult(forecast)
+        notes += result.notes
+        if let warning { result.notes.append(warning.phrase) }
         if let warning { notes.append(warning.phrase) }
         counts = forecast.counts
         evidence = GenerationEvidence(forecast, outline)
         let changes = forecast.corrections.map(\.change)
         summarise(changes)
         let all = try await findDevices(forecast, excessive: excessive)
-        try await findOwners(of: all, forecast, client)
+        try await findOwners(of: all, forecast, waits: upload.choices.waits == true, client)
+        result.expect(issuance)
         switch export?.list {
         case .refused: try export?.write(file.text(of: reasons, for: upload.choices.language))
         case .devices: try export?.write(all)
@@ -154,9 +159,9 @@ extension ReadingsFindings {
     }
 
     private mutating func findOwners(
-        of devices: [Device], _ forecast: ReadForecast, _ client: NodeClient
+        of devices: [Device], _ forecast: ReadForecast, waits: Bool, _ client: NodeClient
     ) async throws {
-        let issuance = try await forecast.issuance()
+        let issuance = try await forecast.issuance(waits: waits)
         let names = try await client.names(of: devices.compactMap(\.owner))
         for case (let id?, let owned) in Dictionary(grouping: devices, by: \.owner) {
             owners.append(
@@ -191,33 +196,5 @@ extension ReadingsFindings {
         if isCounter {
             notes.append(Phrase("The values are a counter, so only their increase counts."))
         }
-        guard isDerived else { return }
-        let remarks: [(Int, Phrase)] = [
-            (
-                file.failedRows,
-                Phrase(
-                    "Failed or reversed payments that are left out: {rows}.",
-                    ["rows": file.failedRows])
-            ),
-            (
-                Int(clamping: file.overlapDays),
-                Phrase(
-                    "Paid days that do not count because the next payment came early: {days}.",
-                    ["days": file.overlapDays])
-            ),
-            (
-                file.assumedRows,
-                Phrase(
-                    "Payments that name no period and count for {days} days: {rows}.",
-                    ["days": PaymentFile.usualDays, "rows": file.assumedRows])
-            ),
-            (
-                file.blankRows,
-                Phrase(
-                    "Payments to send again when their period has ended: {rows}.",
-                    ["rows": file.blankRows])
-            ),
-        ]
-        notes += remarks.filter { $0.0 > 0 }.map(\.1)
     }
 }

@@ -19,6 +19,7 @@ package struct UploadFiles: Sendable {
     package func file(_ id: Int64) -> String { "\(folder)/\(UploadFiles.jobPrefix)\(id)" }
     package func refusals(_ id: Int64) -> String { file(id) + ".refused.csv" }
     private func summary(_ id: Int64) -> String { file(id) + ".refused.json" }
+    private func numbers(_ id: Int64) -> String { file(id) + ".devices.json" }
     package func temporary() -> String { "\(folder)/upload-\(Seal.random(16).hex)" }
 
     /// Opens a new private file for writing.
@@ -31,7 +32,20 @@ package struct UploadFiles: Sendable {
     package func remove(job id: Int64) {
         unlink(file(id))
         unlink(refusals(id))
+        unlink(numbers(id))
         unlink(summary(id))
+    }
+
+    func save(_ devices: [NumberedDevice], ofJob id: Int64) throws {
+        try JSONEncoder().encode(devices).write(
+            to: URL(fileURLWithPath: numbers(id)), options: .atomic)
+    }
+
+    /// Nil for a job of readings, and once they have expired.
+    package func devices(ofJob id: Int64) -> [NumberedDevice]? {
+        FileManager.default.contents(atPath: numbers(id)).flatMap {
+            try? JSONDecoder().decode([NumberedDevice].self, from: $0)
+        }
     }
 
     package func save(_ refused: RefusalSummary, rows: String, ofJob id: Int64) throws {

@@ -21,8 +21,10 @@ package struct UploadedFile: Codable, Sendable {
 
     /// The carry file of an account's imports, which is in the folder of the uploads.
     func carryPath(of owner: AccountID) -> String {
-        URL(fileURLWithPath: path).deletingLastPathComponent().path + "/\(owner).carry"
+        folder + "/\(owner).carry"
     }
+
+    private var folder: String { URL(fileURLWithPath: path).deletingLastPathComponent().path }
 
     /// Nil unless the file may serve the account's clients.
     func clients(delegating role: KeyRoles, _ client: NodeClient) async throws -> ClientDirectory? {
@@ -35,6 +37,7 @@ package struct UploadedFile: Codable, Sendable {
     ) {
         var recorded = RecordedReads(client: client, owner: account)
         recorded.clients = try await clients(delegating: .metering, client)
+        recorded.earlierPayments = PaymentBook.reader(in: folder, clock: client.clock)
         let file = try await recorded.open(TableFile(path: path), try choices.options())
         let warning: ImportProblem? = try await recorded.checkZone(of: file)
         return (file, recorded, warning)
@@ -80,6 +83,12 @@ struct OwnedDeviceRows {
             }
         }
         return owned.sorted { $0.key < $1.key }.map { ($0, $1) }
+    }
+
+    func result(_ counts: Job.Counts) -> ImportResult {
+        var result: ImportResult = counts.result
+        result.ignoredFields = file.unusedColumns
+        return result
     }
 
     /// The rows of these lines as CSV, each with its reason.

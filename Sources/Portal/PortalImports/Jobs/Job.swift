@@ -49,6 +49,15 @@ package struct Job: Sendable {
         /// The energy that was issued without an approval.
         package var declaredWattHours: UInt64
 
+        package var result: ImportResult {
+            var result: ImportResult = .init()
+            result.recorded = recorded
+            result.known = known
+            result.refused = refused
+            result.declaredWattHours = declaredWattHours
+            return result
+        }
+
         package init(
             recorded: Int = 0, known: Int = 0, refused: Int = 0, held: Int = 0, unattested: Int = 0,
             stillHeld: Int = 0, waiting: Int = 0, declaredWattHours: UInt64 = 0
@@ -86,6 +95,8 @@ package struct Job: Sendable {
     package let replaces: Bool
     /// The readings that an attestor compares with the file.
     package let evidence: LogIndex?
+    /// Nil until it is done, and for a job of an earlier version.
+    package var result: ImportResult?
 
     package var url: PortalURL { .job(id) }
     package var menu: PortalURL { kind == .devices ? .devices : .readings }

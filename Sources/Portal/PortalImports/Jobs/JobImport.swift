@@ -60,7 +60,7 @@ private struct JobRecorder {
     }
 
     func reads(_ job: Job, _ signer: Signer) async throws {
-        var (file, recorded, _) = try await upload(of: job).readings(signer.client)
+        var (file, recorded, warning) = try await upload(of: job).readings(signer.client)
         recorded.source = job.channel
         let plan = ReadImport.Plan(
             replaces: job.replaces, isQuiet: true, corrects: job.evidence,
@@ -71,7 +71,7 @@ private struct JobRecorder {
         var refused = JobRefusals()
         refused.language = job.choices.language
         var batches = FileImport(file, importer)
-        _ = try await batches.run { step in
+        let totals: ReadTotals = try await batches.run { step in
             for case .refused(let row, _) in step.events { refused.add(row) }
             // Known ones too: they may have been recorded just before a restart.
             for (owner, held) in step.entriesUnderReview {
@@ -85,10 +85,24 @@ private struct JobRecorder {
             let done = job.size * Int64(step.rows) / Int64(max(1, file.rowCount))
             try await context.store.report(job.id, done: done, Job.Counts(step.totals))
         }
+        if let payers = recorded.paymentImport?.payers {
+            try await keep(payers, of: job, signer)
+        }
+        var result: ImportResult = .init(totals, of: file, recorded)
+        if let warning { result.notes.append(warning.phrase) }
+        try await context.store.report(job.id, result)
         guard !refused.reasons.isEmpty else { return }
         try files.save(
             refused.summary, rows: file.text(of: refused.reasons, for: refused.language),
             ofJob: job.id)
+    }
+
+    private func keep(_ payers: [PaymentImport.Payer], of job: Job, _ signer: Signer) async throws {
+        let key: SigningKey = try signer.storableKey()
+        for owner in Set(payers.map(\.device.owner)) where job.choices.waits == true {
+            try await context.signer(owner, key).waiveAllowance(channel: job.channel)
+        }
+        try await RecordPayments(context).keep(payers, of: job.account, key: key)
     }
 
     func devices(_ job: Job, _ signer: Signer) async throws {
@@ -98,6 +112,7 @@ private struct JobRecorder {
         var refused = JobRefusals()
         refused.language = job.choices.language
         var outcomes: [DeviceOutcome] = []
+        var numbers: [NumberedDevice] = []
         var importers: [AccountID: DeviceImport] = [:]
         while let batch = try await table.next(refuse: { refused.add($0) }) {
             try await context.store.note(
@@ -120,6 +135,7 @@ private struct JobRecorder {
                 refused.byOwner[owner, default: 0] += outcomes.count { $0.refusal != nil }
                 counts.known += outcomes.count { $0.status == .known }
                 counts.recorded += outcomes.count { $0.entry != nil }
+                numbers += outcomes.compactMap { NumberedDevice($0, owner: owner) }
                 let present = outcomes.filter { $0.device != nil }.compactMap(\.row)
                 try await context.store.remember(
                     present.map { ($0.externalID, $0.writtenName) }, of: owner)
@@ -129,6 +145,11 @@ private struct JobRecorder {
             try await context.store.report(
                 job.id, done: Int64(clamping: table.file.position), counts)
         }
+        // Only a program reads them.
+        if job.choices.language == nil {
+            try files.save(numbers.sorted { $0.line < $1.line }, ofJob: job.id)
+        }
+        try await context.store.report(job.id, table.result(counts))
         guard !refused.reasons.isEmpty else { return }
         try files.save(refused.summary, rows: table.text(of: refused.reasons), ofJob: job.id)
     }

@@ -42,7 +42,7 @@ extension PortalStore {
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
                         \(name), \(try choices.text()), 0, 0, \(size), 0, 0, 0, '', \(now), NULL, 0,
                         \(evidence.map { Int64(bitPattern: $0.rawValue) }), NULL,
-                        \(channel.rawValue), 0, 0, 0, 0, 0)
+                        \(channel.rawValue), 0, 0, 0, 0, 0, NULL)
                     """)
             return db.lastInsertedRowID
         }
@@ -97,7 +97,10 @@ extension PortalStore {
                 problem: ImportProblem(stored: row["problem"], reason: row["reason"]),
                 channel: (row["channel"] as Int?).flatMap { ProtoChannel(rawValue: $0) } ?? .csv,
                 made: row.unsigned("made"), replaces: row["replaces"],
-                evidence: (row["evidence"] as Int64?).map { LogIndex(UInt64(bitPattern: $0)) })
+                evidence: (row["evidence"] as Int64?).map { LogIndex(UInt64(bitPattern: $0)) },
+                result: (row["result"] as String?).flatMap {
+                    try? JSONDecoder().decode(ImportResult.self, from: Data($0.utf8))
+                })
         }
     }
 
@@ -108,6 +111,14 @@ extension PortalStore {
                 refused = \(counts.refused), held = \(counts.held),
                 unattested = \(counts.unattested), still_held = \(counts.stillHeld),
                 waiting = \(counts.waiting), declared = \(counts.declaredWattHours)
+            WHERE id = \(id)
+            """)
+    }
+
+    func report(_ id: Int64, _ result: ImportResult) async throws {
+        try await write(
+            """
+            UPDATE job SET result = \(try result.text()), recorded = \(result.recorded)
             WHERE id = \(id)
             """)
     }

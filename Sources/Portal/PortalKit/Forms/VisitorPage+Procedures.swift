@@ -11,7 +11,7 @@ import Wire
 package import Workflows
 
 extension FieldNames {
-    static let procedures: FieldNames = FieldNames(
+    package static let procedures: FieldNames = FieldNames(
         Dictionary(uniqueKeysWithValues: RequestField.allCases.map { ($0, $0.rawValue) }))
 }
 
@@ -107,6 +107,7 @@ extension Procedure {
             ?? .empty
         return switch self {
         case .approve: effects.map { (.sentences([HTML($0), reason]), tr("Yes, approve")) }
+        case .changeSponsor: effects.map { (HTML($0), tr("Yes, change the sponsor")) }
         case .publishInspection: effects.map { (HTML($0), tr("Yes, publish it")) }
         case .confirmRecall:
             effects.map { (.sentences([HTML($0), reason]), tr("Yes, recall them")) }

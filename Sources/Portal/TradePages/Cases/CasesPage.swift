@@ -78,7 +78,7 @@ package struct CasesPage: VisitorPage {
             view.warnings = warnings.sentences
             view.isDoubted = warnings.stopsSale
         }
-        if let named = thread.first.devices(),
+        if let named = try await business.devices(in: thread),
             let owner = view.accounts[thread.first.header.author]
         {
             var model: PapersModel = try await .load(
@@ -91,7 +91,10 @@ package struct CasesPage: VisitorPage {
                 PapersView(
                     model: model, owner: owner, isReviewer: isReviewer, form: form,
                     messages: view.messages,
-                    recalls: isReviewer ? try await recalls(of: owner.id, model) : []
+                    recalls: isReviewer ? try await recalls(of: owner.id, model) : [],
+                    standingApproval: isReviewer
+                        ? try await StandingApprovalPage(visit: visit, papers: thread.number).card(
+                            model, form) : .empty
                 ).page)
         }
         view.recall = LogIndex(argument: thread.first.fields["recall"] ?? "")
@@ -105,6 +108,12 @@ package struct CasesPage: VisitorPage {
     func change(_ kind: ProtoDocumentKind, _ number: LogIndex, _ form: FileForm) async throws
         -> PortalAnswer
     {
+        if [StandingApprovalPage.give, StandingApprovalPage.end].contains(form.values["do"]) {
+            let state: FormState = try await StandingApprovalPage(visit: visit, papers: number)
+                .change(form.values)
+            guard state.values["do"].isEmpty else { return try await refused(page(number, state)) }
+            return redirect(to: .paper(number), saying: state.notice)
+        }
         var form: FileForm = form
         if let choice = PapersView.Choice(rawValue: form.values["choice"]),
             form.values["do"].isEmpty
@@ -131,13 +140,15 @@ package struct CasesPage: VisitorPage {
         values.add(procedure.rawValue, as: "do")
         values.add(number.urlText, as: "document")
         let thread: DocumentThread = try await business.thread(number)
-        guard var chosen = thread.first.devices() else { return [:] }
+        guard var chosen = try await business.devices(in: thread) else { return [:] }
         if choice == .ticked {
             chosen = DeviceRanges(
                 values.all(DecisionView.tickName).compactMap { DeviceID(argument: $0) })
             guard chosen.count > 0 else {
                 return ["devices": Phrase("Tick the devices that you approve.").localized]
             }
+        }
+        if choice == .ticked || chosen != thread.first.devices() {
             values.add(chosen.text, as: "devices")
         }
         guard values.filled("note") == nil else { return [:] }

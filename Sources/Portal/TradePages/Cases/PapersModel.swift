@@ -79,9 +79,14 @@ struct PapersModel {
         }
         model.flagged = Set(flagged)
         try await model.findLookAlikes(client)
+        let inPapers: DeviceRanges? = thread.first.devices()
         for device in devices {
             if device.suspension != nil { model.note(tr("It is suspended."), on: device) }
-            if device.entry > thread.first.header.entry, !model.isApproved(device) {
+            if inPapers?.contains(device.id) == false {
+                model.note(
+                    tr("The papers do not name it, and no standing approval has covered it."),
+                    on: device)
+            } else if device.entry > thread.first.header.entry, !model.isApproved(device) {
                 model.note(
                     tr("It was changed after these papers, so the owner must send new ones."),
                     on: device)

@@ -27,6 +27,7 @@ struct PapersView {
     let messages: HTML
     /// Of the owner, and of the earlier owners of its devices.
     var recalls: [RecallCase] = []
+    var standingApproval: HTML = .empty
 
     private var first: OpenedDocument { model.thread.first }
     private var path: PortalURL { .paper(model.thread.number) }
@@ -62,7 +63,7 @@ struct PapersView {
         view.figures = figures
         view.items = model.shown.map(item)
         view.pager = pager
-        view.evidence = papers + messages
+        view.evidence = papers + standingApproval + messages
         if isReviewer {
             view.decision = (
                 tr("Your decision"),

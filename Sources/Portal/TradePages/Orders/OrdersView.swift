@@ -52,6 +52,7 @@ struct OrdersView {
 
     private func summary(_ terms: OrderTerms) -> HTML {
         switch terms {
+        case .approve(let line): return HTML(line.sentence)
         case .move(let order):
             return order.summary(model.names) + .small(order.limits.joined(by: " · "))
         case .request(let reservation, let programme, let frequency):

@@ -49,6 +49,8 @@ struct EarningsView {
             actions: .linkButton(
                 .earnings.with("format", "csv"), tr("Export CSV"), icon: .download),
             body: (earnings.incomplete > 0 ? .notice(gap, .waiting) : .empty)
-                + "\(totals)<section>\(table)</section>")
+                + (rows.isEmpty && !earnings.statements.isEmpty
+                    ? .empty : "\(totals)<section>\(table)</section>")
+                + SharesView(statements: earnings.statements, names: earnings.names).card)
     }
 }

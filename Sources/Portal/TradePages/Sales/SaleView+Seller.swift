@@ -129,11 +129,14 @@ extension SaleView {
     func prefilled(_ form: ProcedureForm) -> ProcedureForm {
         var form: ProcedureForm = form
         let last: Invoice? = model.lastInvoice
+        // An earlier invoice may have the former sponsor's details.
+        let since: Timestamp = model.parties[deal.seller]?.sponsorChanged ?? Timestamp(0)
+        let own: Invoice? = last.flatMap { $0.document.header.time > since ? $0 : nil }
         form.defaults = [
             .invoiceNumber: last.map { Self.number(after: $0.number) }
                 ?? "\(CivilDay(model.now).year)-001",
-            .address: last?.document.sale.address ?? "",
-            .bank: last?.bank ?? "", .paymentDays: deal.sale == nil ? "30" : "",
+            .address: own?.document.sale.address ?? "",
+            .bank: own?.bank ?? "", .paymentDays: deal.sale == nil ? "30" : "",
             .taxRate: LocalNumber.text(last?.taxRate ?? 0, places: 2),
         ]
         return form

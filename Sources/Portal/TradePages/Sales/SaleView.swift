@@ -36,7 +36,9 @@ struct SaleView {
 
     var page: PortalPage {
         let next: Step? = model.isSeller ? sellerStep : buyerStep
-        let main: [HTML] = [next?.html ?? .empty, registryStep, timeline, invoices, otherActions]
+        let main: [HTML] = [
+            next?.html ?? .empty, clientsStep, registryStep, timeline, invoices, otherActions,
+        ]
         let outlook: Phrase? = model.isDoubted ? nil : deal.outlook
         let invoice: HTML? = deal.validInvoices.last.map {
             .linkButton(
@@ -49,6 +51,22 @@ struct SaleView {
             body: form.notice + model.alerts
                 + (model.waiting.map { .notice(HTML($0), .waiting) } ?? .empty)
                 + .split("\(main)", aside: facts))
+    }
+
+    private var clientsStep: HTML {
+        if model.owesClients {
+            return .card(
+                tr("Your clients"),
+                note: tr("They lack a statement, or the certificates of this cancelled sale."),
+                form(.share).html(tr("Bring them up to date")))
+        }
+        guard deal.stage == .agreed, !model.isSeller, model.forward?.canGrow == true else {
+            return .empty
+        }
+        return .card(
+            tr("The project has new devices"),
+            note: tr("They can deliver at the same price, up to your order’s quantity."),
+            form(.extend).html(tr("Ask for them too")))
     }
 
     /// - Parameter document: the terms that the step is about.

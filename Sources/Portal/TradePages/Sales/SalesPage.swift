@@ -35,6 +35,7 @@ struct SaleModel: Sendable {
     /// The name of the reviewer who checked the seller's papers.
     var checkedBy: String?
     var lastInvoice: Invoice?
+    var owesClients: Bool = false
     /// The delivered D-RECs, while the buyer has yet to redeem them.
     var redeemable: [DRECRange] = []
     /// The D-RECs that went into escrow, also after it has closed.
@@ -166,10 +167,13 @@ struct SalesPage: VisitorPage {
             again: { try await invoice(number, $0) })
     }
 
-    func earnings(asFile: Bool) async throws -> PortalAnswer {
+    func earnings(format: String) async throws -> PortalAnswer {
         try require(.trading)
         let earnings: Earnings = try await business.earnings()
-        guard asFile else { return .page(EarningsView(earnings: earnings).page) }
+        if format == "shares" {
+            return .file(DelimitedText.bytes(of: earnings.statements.table), name: "shares.csv")
+        }
+        guard format == "csv" else { return .page(EarningsView(earnings: earnings).page) }
         return .file(DelimitedText.bytes(of: earnings.table), name: "earnings.csv")
     }
 
@@ -182,6 +186,7 @@ struct SalesPage: VisitorPage {
             parties: try await client.accounts(deal.thread.parties),
             now: context.clock.now)
         model.forward = try await business.forwardState(of: deal)
+        if model.isSeller { model.owesClients = try await business.owesClients(in: deal) }
         model.deliveries = try await business.deliveries(of: deal)
         let warnings: SaleWarnings = try await business.warnings(
             about: deal, seller: model.parties[deal.seller], model.deliveries)

@@ -39,6 +39,8 @@ struct PlatformCommand: AsyncParsableCommand {
                 If the files disagree, what counts as certified: the energy in issued.csv, or also \
                 the readings that reads.csv marks.
                 """) var certified: CertifiedEvidence?
+        @Option(help: "The reviewer who gets the papers in the folder documents, such as A7.")
+        var reviewer: AccountID?
 
         func run() async throws {
             let configuration: NodeConfiguration = try NodeConfiguration.asStarted(config)
@@ -81,10 +83,22 @@ struct PlatformCommand: AsyncParsableCommand {
         {
             var printer: PlatformPrinter = PlatformPrinter(
                 node: signing.node, link: link, isPreview: move.isPreview)
+            let papers: PlatformPapers? = try reviewer.map { _ in
+                try PlatformPapers(in: folder, of: export)
+            }
             var move: PlatformImport = move
             move.notify = { printer.show($0) }
             let reports: [PlatformImport.Report] = try await move.run()
             printer.show(reports, of: export)
+            if let papers, let reviewer {
+                let count: Int =
+                    move.isPreview
+                    ? papers.deviceCount : try await papers.send(to: reviewer, after: move, reports)
+                Output.note("papers of \(count.counted("device")) go to \(reviewer)")
+            } else if try await move.client.requiresApprovals() {
+                Output.note(
+                    "energy waits for an approval of its device: --reviewer sends the papers")
+            }
             return printer.refusedReadings == 0 && reports.allSatisfy { $0.problem == nil }
         }
     }

@@ -25,6 +25,15 @@ struct StoredSurvey: DeviceSurvey {
         }
     }
 
+    func unapproved(of owner: AccountID) async throws -> DeviceRanges {
+        try await store.read { access in
+            DeviceRanges(
+                try access.devices(ownedBy: owner).devices.filter {
+                    try access.validReview(of: .device($0)) == nil
+                })
+        }
+    }
+
     func requested(of owner: AccountID, by reservation: LogIndex) async throws -> RequestedDevices {
         let found = try await store.read {
             try $0.requestedDevices(of: owner, by: reservation, at: clock.now)

@@ -97,7 +97,9 @@ struct ReadPrinter: RowPrinter {
             ])
     }
 
-    func summarise(_ totals: ReadTotals, of read: ReadSummary, replaces: Bool) {
+    func summarise(
+        _ totals: ReadTotals, of read: ReadSummary, _ result: ImportResult, replaces: Bool
+    ) {
         let file: ReadFile = read.reads
         let recalls: [CanonicalJSON] = totals.pausingRecalls.map { .unsigned($0.rawValue) }
         let held = totals.heldForReview + totals.heldForAttestors
@@ -116,6 +118,7 @@ struct ReadPrinter: RowPrinter {
                 "declaredWattHours": totals.declaredWattHours > 0
                     ? .unsigned(totals.declaredWattHours) : .none,
                 "pausedByRecalls": recalls.isEmpty ? .none : .array(recalls),
+                "result": .object(result.members),
                 "knownHeld": waiting > 0 ? .integer(Int64(waiting)) : .none,
             ])
     }
@@ -150,7 +153,7 @@ struct ReadPrinter: RowPrinter {
                 \n\(totals.declaredWattHours) Wh have no approval, and get the lowest grade for \
                 good:
                 """
-                + "declared. With --wait, such energy waits instead."
+                + " declared. With --wait, such energy waits instead."
         }
         if totals.waitingWattHours > 0 {
             text +=

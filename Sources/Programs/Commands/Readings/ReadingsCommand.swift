@@ -114,7 +114,8 @@ struct ReadingsCommand: AsyncParsableCommand {
                     to: URL(fileURLWithPath: refused), options: .atomic)
                 if !signing.node.json { sayWhatIsLeft(reasons.count, refused, reads) }
             }
-            printer.summarise(totals, of: summary, replaces: replace)
+            printer.summarise(
+                totals, of: summary, ImportResult(totals, of: reads, recorded), replaces: replace)
             guard totals.refused == 0 else {
                 await noteMissingHistory(of: signer.client)
                 throw ExitCode(1)

@@ -12,7 +12,7 @@ enum Procedures {
         ProcedureCommand<Refund>.self, ProcedureCommand<Paid>.self,
         ProcedureCommand<Deliver>.self, ProcedureCommand<Cancel>.self,
         ProcedureCommand<Message>.self, ProcedureCommand<Dispute>.self,
-        ProcedureCommand<Release>.self,
+        ProcedureCommand<Release>.self, ProcedureCommand<Extend>.self, ProcedureCommand<Share>.self,
     ]
     static let page: [any ParsableCommand.Type] = [ProcedureCommand<Publish>.self]
     static let document: [any ParsableCommand.Type] = [
@@ -23,6 +23,7 @@ enum Procedures {
     ]
     static let account: [any ParsableCommand.Type] = [
         ProcedureCommand<Recover>.self, ProcedureCommand<Veto>.self, ProcedureCommand<Declare>.self,
+        ProcedureCommand<Sponsor>.self,
     ]
 
     enum Request: ProcedureName {
@@ -71,6 +72,9 @@ enum Procedures {
     enum Done: ProcedureName {
         static let usage: Usage = (.finishStep, "EAC104-2026-1..4 --file answer.pdf")
     }
+    enum Extend: ProcedureName { static let usage: Usage = (.extend, "41") }
+    enum Sponsor: ProcedureName { static let usage: Usage = (.changeSponsor, "--to A6") }
+    enum Share: ProcedureName { static let usage: Usage = (.share, "41") }
     enum Recover: ProcedureName { static let usage: Usage = (.recover, "--allow-recovery yes") }
     enum Veto: ProcedureName { static let usage: Usage = (.veto, "--key solar.key --account A3") }
 }

@@ -72,9 +72,16 @@ struct SaleCommand: AsyncParsableCommand {
                 Output.note("documents of \(earnings.incomplete) sales are unavailable")
             }
             guard !csv else { return Output.bytes(DelimitedText.bytes(of: earnings.table)) }
-            let lines: [String] = earnings.rows.map {
+            var lines: [String] = earnings.rows.map {
                 "\($0.month.text)  \($0.project.singleLine)  invoiced \($0.invoiced)  "
                     + "received \($0.received.decimal)  overdue \($0.overdue.decimal)"
+            }
+            lines += earnings.statements.map {
+                """
+                sale \($0.sale.rawValue)  share of \($0.producer)  invoiced \
+                \(Money($0.total.invoiced, $0.currency))
+                """
+                    + "received \(Money($0.total.received, $0.currency).decimal)"
             }
             signing.node.answer(
                 earnings.json, or: lines.isEmpty ? "none" : lines.joined(separator: "\n"))

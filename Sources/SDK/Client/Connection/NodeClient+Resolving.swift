@@ -25,7 +25,9 @@ extension NodeClient {
                     registered: Timestamp(found.registered[row]),
                     effective: Timestamp(found.effective[row]),
                     meterClaimedUntil: claimed == 0 ? nil : Timestamp(claimed),
-                    page: found.page?[row] ?? 0)
+                    page: found.page?[row] ?? 0,
+                    latitudeHundredths: found.latitudeHundredths?[row] ?? 0,
+                    source: found.source?[row])
             }
         }
         return devices

@@ -49,6 +49,8 @@ package struct DeviceImport {
         twins = DeviceTwins(signer.client, owner: signer.account)
     }
 
+    private var isDryRun: Bool { signer.keys.isEmpty }
+
     private struct Candidate {
         let row: DeviceRow
         let profile: Profile?
@@ -72,6 +74,12 @@ package struct DeviceImport {
         }
         try await submitChanges()
         guard !candidates.isEmpty else { return }
+        if isDryRun {
+            for row in candidates.map(\.row) {
+                notify(DeviceOutcome(line: row.line, row: row, status: .registered))
+            }
+            return
+        }
         // A look-up of a name that is being registered would be out of date when it is used.
         let isIndependent = Set(candidates.map(\.row.externalID))
             .isDisjoint(with: next.compactMap { try? $0.get().externalID })
@@ -103,7 +111,7 @@ package struct DeviceImport {
         let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
         if let device = try await device(row.externalID, hash) {
             twins.exempt(device.id)
-            compare(row, device)
+            try await compare(row, device)
             return nil
         }
         var registration = ProtoDeviceRegistration()
@@ -181,7 +189,7 @@ package struct DeviceImport {
             ["id": row.organisation.cell, "account": signer.account.description])
     }
 
-    private mutating func compare(_ row: DeviceRow, _ device: V1.Device) {
+    private mutating func compare(_ row: DeviceRow, _ device: V1.Device) async throws {
         guard row.countsFrom <= device.countsFrom?.rawValue ?? 0 else {
             return refuse(
                 row,
@@ -193,25 +201,40 @@ package struct DeviceImport {
                         """,
                         ["device": device.id.description, "time": Timestamp(row.countsFrom)])))
         }
-        guard let comparison = DeviceComparison(device, row), !comparison.differences.isEmpty else {
+        var comparison: DeviceComparison? = .init(device, row)
+        if updates { try await comparison?.compareProfile(with: row.profile, signer) }
+        guard let comparison, !comparison.differences.isEmpty else {
             return notify(
                 DeviceOutcome(line: row.line, row: row, status: .known, device: device.id))
         }
         guard updates else { return refuse(row, ImportProblem(comparison.phrase, remedy: .update)) }
+        guard !isDryRun else {
+            return notify(
+                DeviceOutcome(line: row.line, row: row, status: .updated, device: device.id))
+        }
         changes.append((row, comparison))
     }
 
     private mutating func submitChanges() async throws {
+        try await KeptProfiles.keeping(changes.compactMap(\.comparison.profile), signer) {
+            try await submitChanges($0)
+        }
+    }
+
+    private mutating func submitChanges(_ kept: KeptProfiles?) async throws {
         while !changes.isEmpty {
             let results = try await signer.submit(
                 firstOf: changes.prefix(Signer.atOnce).map {
-                    Signer.Submission(action: .updateDevice($0.comparison.update))
+                    Signer.Submission(action: $0.comparison.action)
                 }, channel: channel, isMinimal: true)
             let sent = changes.prefix(results.count)
             changes.removeFirst(results.count)
             for ((row, comparison), result) in zip(sent, results) {
                 do {
                     let entry = try result.get().index
+                    if let profile = comparison.profile {
+                        try await signer.client.upload([profile], kept?.path)
+                    }
                     notify(
                         DeviceOutcome(
                             line: row.line, row: row, status: .updated,

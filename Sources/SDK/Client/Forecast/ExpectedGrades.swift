@@ -41,7 +41,9 @@ struct ExpectedGrades {
         }
         guard record?.pausedByRecall == nil else { return .paused }
         let facility: PoolID? = record?.facilities?.last { isFrom($0.from) }?.pool
-        if let coverage = record?.coverage, device.capacityWatts <= coverage.capacityWatts,
+        if let coverage = record?.coverage ?? record?.earlierCoverage,
+            period.upperBound <= coverage.until ?? .maximum,
+            device.capacityWatts <= coverage.capacityWatts,
             isFrom(coverage.firstDay)
         {
             return .issued(.reviewed, facility: facility)

@@ -2,13 +2,14 @@ import Intake
 import Ledger
 import LedgerSchema
 import Localization
-import Primitives
+package import Primitives
 import Wire
 
 /// Derives energy from payments, by what the network expects of their devices (L19).
 struct PaymentEnergy {
     private var parameters = ProtoParameters()
     private var yields: [String: ProtoYield] = [:]
+    private var revisions: [DeviceID: [V1.Device]] = [:]
 
     init(_ client: NodeClient) async throws {
         let changes = try await client.all(.parameters)
@@ -23,68 +24,31 @@ struct PaymentEnergy {
         }
     }
 
-    func derive(_ file: inout PaymentFile, _ recorded: inout RecordedReads) async throws {
-        let now = recorded.client.clock.now
-        let byDevice = Dictionary(grouping: file.payments, by: \.device)
-        let paid = try await paidDevices(byDevice, &recorded)
-        for (id, payments) in byDevice {
-            guard let (device, reads) = paid[id], let first = payments.first else {
-                // The importer refuses them as it does any row of an unknown device.
-                for payment in payments { file.derive(.zero, from: payment) }
-                continue
+    /// The details that the ledger judges a window by: those at its start (L2). Nil unless the
+    /// device's energy is derived then.
+    mutating func details(of device: ResolvedDevice, at start: Timestamp, _ client: NodeClient)
+        async throws -> ProtoDeviceDetails?
+    {
+        var details: ProtoDeviceDetails = .init()
+        if let source = device.source, device.effective <= max(start, device.commissioned) {
+            details.source = .init(rawValue: source) ?? details.source
+            details.country = device.country.description
+            details.capacityWatts = device.capacityWatts
+            details.commissioned = device.commissioned.rawValue
+            details.latitudeE2 = device.latitudeHundredths
+        } else {
+            if revisions[device.id] == nil {
+                revisions[device.id] = try await client.all(.revisions(of: device.id))
             }
-            var revisions = [device]
-            if device.effective > first.start {
-                revisions = try await recorded.client.all(.revisions(of: device.id))
-            }
-            let known = Dictionary(reads.map { ($0.row.start, $0.row) }) { one, _ in one }
-            for payment in payments {
-                // The ledger judges a window by the revision at its start (L2).
-                let revision = revisions.first { $0.effective <= payment.start } ?? device
-                guard let details = revision.details else {
-                    file.derive(.zero, from: payment)
-                    continue
-                }
-                if details.source != .paymentEvent {
-                    file.refuse(
-                        payment,
-                        Phrase(
-                            "{device} measures what it generates: send its readings instead",
-                            ["device": device.id.description]))
-                } else if let row = known[payment.start], row.end == payment.end {
-                    // It was derived by the yield and the parameters of its day.
-                    file.derive(row.energy, from: payment)
-                } else {
-                    file.derive(
-                        payment.end > now ? nil : energy(payment.start..<payment.end, details),
-                        from: payment)
-                }
-            }
+            let all: [V1.Device] = revisions[device.id, default: []]
+            details = (all.first { $0.effective <= start } ?? all.first)?.details ?? details
         }
-    }
-
-    /// The registered devices, each with its readings in the time that was paid for.
-    private func paidDevices(
-        _ payments: [ExternalID: [PaymentFile.Payment]], _ recorded: inout RecordedReads
-    ) async throws -> [ExternalID: (V1.Device, [RecordedReads.Read])] {
-        var periods: [ExternalID: DevicePeriod] = [:]
-        try await recorded.resolve(payments.keys)
-        for (id, payments) in payments {
-            guard let device = try await recorded.device(id)?.id, let first = payments.first,
-                let last = payments.last
-            else { continue }
-            periods[id] = DevicePeriod(device, from: first.start, to: max(first.start, last.end))
-        }
-        let devices = try await recorded.client.devices(periods.values.map(\.device))
-        let reads = try await recorded.reads(touching: Array(periods.values))
-        return periods.compactMapValues { period in
-            devices[period.device].map { ($0, reads[period.device] ?? []) }
-        }
+        return details.source == .paymentEvent ? details : nil
     }
 
     /// The ledger spreads a window's energy over its days and gives the remainder to the last
     /// one. For a lantern and a long time that is more than a day's ceiling, so less is claimed.
-    fileprivate func energy(
+    func energy(
         _ period: Range<Timestamp>, _ details: ProtoDeviceDetails
     ) -> WattHours {
         let (start, end, day) = (
@@ -114,28 +78,33 @@ struct PaymentEnergy {
 }
 
 extension NodeClient {
+    /// Those of some owners that have declared that their customers' credit adds up.
+    package func addingCredit(among owners: Set<AccountID>) async throws -> Set<AccountID> {
+        Set(try await accounts(owners).filter { $1.declaration?.creditAddsUp == true }.keys)
+    }
+
     /// The parts of paid periods that a device may claim and has no reading for, with their energy.
     package func derivedWindows(in periods: [DeviceWindow]) async throws -> [DeviceWindow] {
         guard !periods.isEmpty else { return [] }
-        let rule: PaymentEnergy = try await PaymentEnergy(self)
+        var rule: PaymentEnergy = try await .init(self)
         let devices: [DeviceID: V1.Device] = try await devices(Array(Set(periods.map(\.device.id))))
-        var (windows, revisions): ([DeviceWindow], [DeviceID: [V1.Device]]) = ([], [:])
+        var windows: [DeviceWindow] = []
         for (period, reads) in zip(periods, try await readings(overlapping: periods)) {
             guard let device = devices[period.device.id] else { continue }
             var open: RangeSet<Timestamp> = RangeSet(period.start..<period.end)
             for first in [device.commissioned, device.countsFrom] {
                 open.remove(contentsOf: Timestamp(0)..<(first ?? Timestamp(0)))
             }
+            if device.status == .closed {
+                open.remove(contentsOf: device.effective..<Timestamp.maximum)
+            }
             for read in reads { open.remove(contentsOf: read.row.start..<read.row.end) }
             for part in open.ranges {
-                if device.effective > part.lowerBound, revisions[device.id] == nil {
-                    revisions[device.id] = try await all(.revisions(of: device.id))
-                }
-                let revision: V1.Device =
-                    revisions[device.id]?.first { $0.effective <= part.lowerBound } ?? device
-                guard let details = revision.details, details.source == .paymentEvent else {
-                    continue
-                }
+                guard
+                    let details = try await rule.details(
+                        of: ResolvedDevice(device, meterClaimedUntil: nil), at: part.lowerBound,
+                        self)
+                else { continue }
                 windows.append(
                     DeviceWindow(
                         period.device, start: part.lowerBound, end: part.upperBound,

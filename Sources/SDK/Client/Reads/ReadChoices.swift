@@ -119,12 +119,13 @@ extension RecordedReads {
     {
         var options = options
         let table = try table.opening(sheet: options.sheet)
-        if var payments = try PaymentFile(table, options) {
-            try await PaymentEnergy(client).derive(&payments, &self)
+        if let payments = try PaymentFile(table, options) {
+            let derived: PaymentImport = try await .init(payments, &self)
+            paymentImport = derived
             self.payments = payments.payments.reduce(into: [:]) {
                 $0[$1.device, default: []].insert($1.start)
             }
-            return try ReadFile(payments)
+            return try ReadFile(derived.file)
         }
         do throws(IntakeError) {
             return try ReadFile(table, options)

@@ -56,7 +56,11 @@ package struct ReadTotals: Sendable {
     package internal(set) var refusals: [Int: Int] = [:]
     /// Whether replacing recorded readings would admit a refused row.
     package internal(set) var hasReplaceable = false
-    package internal(set) var hasWithdrawn = false
+    package internal(set) var heldWattHours: UInt64 = 0
+    var withdrawn: Int = 0
+    var lostWattHours: UInt64 = 0
+
+    package var hasWithdrawn: Bool { withdrawn > 0 }
 
     package var refused: Int { refusals.values.reduce(0, +) }
 
@@ -78,6 +82,8 @@ package struct ReadTotals: Sendable {
         stillUnattested += other.stillUnattested
         refusals.merge(other.refusals, uniquingKeysWith: +)
         hasReplaceable = hasReplaceable || other.hasReplaceable
-        hasWithdrawn = hasWithdrawn || other.hasWithdrawn
+        heldWattHours &+= other.heldWattHours
+        withdrawn += other.withdrawn
+        lostWattHours &+= other.lostWattHours
     }
 }

@@ -1,7 +1,7 @@
 import Ledger
 import LedgerSchema
 import Primitives
-import Wire
+package import Wire
 
 extension ReadImport {
     /// Rows before an approval's first day wait for good, and must not slow down every import.
@@ -18,16 +18,9 @@ extension ReadImport {
 
     /// Makes the current account's unapproved energy wait, if the plan asks for that.
     func waiveAllowance() async throws {
-        guard plan.waits, !plan.isDryRun,
-            try await signer.client.get(.account(signer.account)).allowanceWattHours != nil
-        else { return }
-        do {
-            _ = try await signer.submit(
-                .waiveAllowance(.init()),
-                channel: recorded.source == .paymentEvent ? .api : recorded.source)
-        } catch ClientFailure.refused(let reason) where reason.code == .alreadySo {
-            // Another batch was quicker.
-        }
+        guard plan.waits, !plan.isDryRun else { return }
+        try await signer.waiveAllowance(
+            channel: recorded.source == .paymentEvent ? .api : recorded.source)
     }
 
     /// Issues the account's latest rows that waited and are covered now, for instance because their
@@ -56,5 +49,17 @@ extension ReadImport {
             issued += before - min(before, after ?? 0)
         }
         return issued
+    }
+}
+
+extension Signer {
+    /// Makes the account's unapproved energy wait from now on.
+    package func waiveAllowance(channel: ProtoChannel) async throws {
+        guard try await client.get(.account(account)).allowanceWattHours != nil else { return }
+        do {
+            _ = try await submit(.waiveAllowance(.init()), channel: channel)
+        } catch ClientFailure.refused(let reason) where reason.code == .alreadySo {
+            // Another batch was quicker.
+        }
     }
 }

@@ -29,7 +29,7 @@ struct ReadReport {
     private(set) var entriesUnderReview: [LogIndex] = []
 
     mutating func accept(_ reads: [WholeRead], _ receipt: FinalReceipt, isDeferred: Bool) {
-        count(reads, receipt)
+        count(reads, receipt, isHeld: isDeferred)
         let placed = receipt.events.first(V1.EnergyPlaced.self)
         for issue in placed?.issues ?? [] { notify(.issued(issue, entry: receipt.index)) }
         if isDeferred { notify(.deferred(count: reads.count, entry: receipt.index)) }
@@ -47,7 +47,7 @@ struct ReadReport {
     enum Check { case review, attestors }
 
     mutating func hold(_ reads: [WholeRead], _ receipt: FinalReceipt, for check: Check) {
-        count(reads, receipt)
+        count(reads, receipt, isHeld: true)
         switch check {
         case .review:
             totals.heldForReview += reads.count
@@ -112,7 +112,8 @@ struct ReadReport {
     /// Reports the readings that a transaction withdrew, entry by entry.
     mutating func withdraw(_ receipt: FinalReceipt) {
         for event in receipt.events.all(V1.ReadsWithdrawn.self) {
-            totals.hasWithdrawn = true
+            totals.withdrawn += Int(event.count)
+            totals.lostWattHours &+= event.lostWattHours
             notify(.withdrawn(event, entry: receipt.index))
         }
     }
@@ -125,9 +126,11 @@ struct ReadReport {
         return (events + order.map { rows[$0].event }, totals)
     }
 
-    private mutating func count(_ reads: [WholeRead], _ receipt: FinalReceipt) {
+    private mutating func count(_ reads: [WholeRead], _ receipt: FinalReceipt, isHeld: Bool) {
+        let energy: UInt64 = receipt.events.first(V1.ReadsAccepted.self)?.wattHours ?? 0
         totals.accepted += reads.count
-        totals.wattHours &+= receipt.events.first(V1.ReadsAccepted.self)?.wattHours ?? 0
+        totals.wattHours &+= energy
+        if isHeld { totals.heldWattHours &+= energy }
     }
 
     private mutating func add(_ reads: [WholeRead], _ status: ReadEvent.Status, entry: LogIndex?) {

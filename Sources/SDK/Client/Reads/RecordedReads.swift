@@ -44,6 +44,9 @@ package struct RecordedReads: Sendable {
     private var fileCounters: [DeviceID: [Timestamp: UInt64]] = [:]
     /// When each device was paid for; nil where the energy was measured.
     var payments: [ExternalID: Set<Timestamp>]?
+    package internal(set) var paymentImport: PaymentImport?
+    /// Set by a portal, which keeps payments.
+    package var earlierPayments: PaymentImport.Earlier?
     /// Whose the rows are where a file names no device at all.
     package var unnamed: ExternalID?
     /// False for a preview, which needs only the public port and so makes a request per device.

@@ -1,4 +1,5 @@
 package import Primitives
+import Wire
 
 /// The part of a device's current revision that an import of readings needs.
 package struct ResolvedDevice: Equatable, Sendable {
@@ -15,6 +16,9 @@ package struct ResolvedDevice: Equatable, Sendable {
     let meterClaimedUntil: Timestamp?
     /// The number of its project page; 0 if none is known.
     var page: UInt64 = 0
+    var latitudeHundredths: Int32 = 0
+    /// The number of its data source; nil if that and its latitude are not known.
+    var source: Int?
 
     /// The seconds by which its mean solar time is ahead of UTC.
     var solarOffset: Int { longitudeHundredths * 240 / 100 }
@@ -26,6 +30,8 @@ extension ResolvedDevice {
             id: device.id, owner: device.owner, country: device.country,
             capacityWatts: device.capacityWatts, longitudeHundredths: device.longitudeHundredths,
             commissioned: device.commissioned, registered: device.registered,
-            effective: device.effective, meterClaimedUntil: meterClaimedUntil)
+            effective: device.effective, meterClaimedUntil: meterClaimedUntil,
+            latitudeHundredths: device.details?.latitudeE2 ?? 0,
+            source: device.details?.source.rawValue)
     }
 }

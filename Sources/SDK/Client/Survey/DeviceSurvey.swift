@@ -13,6 +13,9 @@ package protocol DeviceSurvey: Sendable {
     /// An owner's devices whose valid approval rests on a document.
     func approved(of owner: AccountID, on document: LogIndex) async throws -> DeviceRanges
 
+    /// An owner's devices without a valid approval.
+    func unapproved(of owner: AccountID) async throws -> DeviceRanges
+
     func requested(of owner: AccountID, by reservation: LogIndex) async throws -> RequestedDevices
 }
 
@@ -56,6 +59,10 @@ package struct RequestedDevices: Equatable, Sendable {
 extension DeviceRanges {
     package func filter(_ isIncluded: (DeviceID) -> Bool) -> DeviceRanges {
         DeviceRanges(devices.filter(isIncluded))
+    }
+
+    package func union(_ others: DeviceRanges) -> DeviceRanges {
+        DeviceRanges(Set(devices).union(others.devices))
     }
 
     package func intersection(_ others: DeviceRanges) -> DeviceRanges { filter(others.contains) }

@@ -24,6 +24,16 @@ private struct ListSurvey: DeviceSurvey {
     }
 
     func approved(of owner: AccountID, on document: LogIndex) async throws -> DeviceRanges {
+        try await devices(of: owner, approvedOn: document)
+    }
+
+    func unapproved(of owner: AccountID) async throws -> DeviceRanges {
+        try await devices(of: owner, approvedOn: nil)
+    }
+
+    private func devices(of owner: AccountID, approvedOn document: LogIndex?) async throws
+        -> DeviceRanges
+    {
         var found: [DeviceID] = []
         try await client.forEach(.devices(owner: owner)) { device in
             if device.review?.document == document { found.append(device.id) }

@@ -151,7 +151,7 @@ extension Business {
 extension V1.Account {
     /// Whether it is of a reviewing kind and independent of an owner. The ledger also checks bans.
     package func mayReview(_ owner: V1.Account) -> Bool {
-        mayAccuse(owner) && !owner.delegates.contains(id)
+        mayAccuse(owner) && !owner.delegates.contains(id) && owner.formerSponsor != id
     }
 
     /// The same for recalls and adverse findings, which an owner cannot prevent by a delegation.

@@ -32,6 +32,13 @@ extension ProjectPresentation {
                 try? DevelopmentGoal.set($0)
             } ?? []
         devices = input.devices() ?? devices
+        if let more = input.devices(.addDevices) {
+            devices = devices.union(more)
+            if devices.count > Self.deviceLimit {
+                input.invalid.problems[.addDevices] = Phrase(
+                    "The limit is {limit}.", ["limit": Self.deviceLimit])
+            }
+        }
         (sellsSpot, sellsForward) = (input.flag(.spot) ?? true, input.flag(.forward) ?? false)
         minimumKilowattHours = input.decimal(.minimumOrder, in: 0...Self.numberLimit) ?? 0
         if input.text(.price) != nil || input.text(.irecPrice) != nil { input.require(.currency) }
@@ -52,9 +59,13 @@ extension Business {
                 throw UnreadableDocument(.forbidden)
             }
         }
-        let kept: [RequestField: String] =
+        var kept: [RequestField: String] =
             old.flatMap { ProjectPresentation($0.fields) }?.texts ?? [:]
-        var input: RequestReader = RequestReader {
+        // The devices of a client that has left must not keep the page from being changed.
+        if let old, let listed = try await devicesOfPage(old.header.number), listed.count > 0 {
+            kept[.devices] = listed.text
+        }
+        var input: RequestReader = RequestReader { [kept] in
             (text($0) ?? kept[$0]).flatMap { $0.isEmpty ? nil : $0 }
         }
         let page: ProjectPresentation = ProjectPresentation(&input)
@@ -63,7 +74,7 @@ extension Business {
             input.invalid.problems[.consent] = Phrase(
                 "Confirm that the people shown have agreed to publication.")
         }
-        _ = try await input.invalid.attempt(.devices) { try await requireOwn(page.devices) }
+        _ = try await input.invalid.attempt(.devices) { try await requireSellable(page.devices) }
         let removed: [Int]? = input.optional(.removePhotos, Phrase("Enter a whole number.")) {
             text in
             let positions: [Int] = text.split { ",; ".contains($0) }.map { Int($0) ?? 0 }

@@ -12,6 +12,7 @@ extension RequestReader {
         var action: ProtoDeclare = .init()
         action.ownAttributes = ProtoAnswer(flag(.ownAttributes))
         action.notTraded = ProtoAnswer(flag(.notTraded))
+        action.creditAddsUp = ProtoAnswer(flag(.creditAddsUp))
         action.tradeAccount = registryCode(.tradeAccount) ?? ""
         return action
     }
@@ -57,6 +58,7 @@ extension Business {
         let code: String = old.tradeAccount.isEmpty ? ProtoDeclare.noTradeAccount : old.tradeAccount
         return ![.unspecified, old.ownAttributes].contains(action.ownAttributes)
             || ![.unspecified, old.notTraded].contains(action.notTraded)
+            || ![.unspecified, old.creditAddsUp].contains(action.creditAddsUp)
             || !["", code].contains(action.tradeAccount)
     }
 

@@ -108,8 +108,8 @@ extension RequestReader {
         }
     }
 
-    mutating func devices() -> DeviceRanges? {
-        optional(.devices, Phrase("Enter up to 10,000 devices, such as D5..9, D12.")) {
+    mutating func devices(_ field: RequestField = .devices) -> DeviceRanges? {
+        optional(field, Phrase("Enter up to 10,000 devices, such as D5..9, D12.")) {
             DeviceRanges($0).flatMap { $0.count <= ProjectPresentation.deviceLimit ? $0 : nil }
         }
     }

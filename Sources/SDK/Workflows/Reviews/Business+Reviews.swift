@@ -37,7 +37,7 @@ extension Business {
         if header.kind == .evidence {
             let devices: [V1.Device] = try await devices(
                 of: header, among: chosen, revokes: review.revoke)
-            try await WorkProgress.forEach(terms.actions(like: review, for: devices, by: account)) {
+            try await WorkProgress.forEach(actions(like: review, on: terms, for: devices, header)) {
                 try await submit(.reviewDocument($0))
             }
             if !review.revoke { sentences += try await issueWaiting(of: devices, header.author) }
@@ -52,6 +52,22 @@ extension Business {
             sentences.append(Phrase("Declined: {devices}.", ["devices": declined.text]))
         }
         return Outcome(number: number, message: Phrase(sentences: sentences))
+    }
+
+    /// Devices that the papers do not name are approved as a part of their product line.
+    private func actions(
+        like review: ProtoReviewDocument, on terms: ApprovalTerms, for devices: [V1.Device],
+        _ papers: V1.DocumentHeader
+    ) async throws -> [ProtoReviewDocument] {
+        guard !review.revoke, let named = try await document(papers.number).devices() else {
+            return terms.actions(like: review, for: devices, by: account)
+        }
+        let later: [V1.Device] = devices.filter { !named.contains($0.id) }
+        var ofLine: ProtoReviewDocument = review
+        ofLine.seenBefore = later.reduce(0) { max($0, $1.entry.rawValue + 1) }
+        return terms.actions(like: ofLine, for: later, by: account)
+            + terms.actions(
+                like: review, for: devices.filter { named.contains($0.id) }, by: account)
     }
 
     /// An owner can replace papers under their number, after the reviewer has read them.
@@ -136,12 +152,16 @@ extension Business {
     private func devices(of header: V1.DocumentHeader, among chosen: DeviceRanges?, revokes: Bool)
         async throws -> [V1.Device]
     {
-        let covered: DeviceRanges? =
+        var covered: DeviceRanges? =
             if revokes {
                 try await client.survey.approved(of: header.author, on: header.number)
             } else {
                 try await document(header.number).devices()
             }
+        // A product line's further devices must be named, since more can come at any time.
+        if !revokes, let chosen, let named = covered, chosen.removing(named).count > 0 {
+            covered = try await self.devices(in: thread(header.number))
+        }
         var devices: [V1.Device] = []
         if let covered {
             devices = try await client.devices(covered.devices).values.sorted { $0.id < $1.id }
@@ -201,9 +221,7 @@ extension Business {
     private func issueWaiting(of devices: [V1.Device], _ owner: AccountID) async throws -> [Phrase]
     {
         guard devices.contains(where: { $0.waitingWattHours ?? 0 > 0 }) else { return [] }
-        let entries: [V1.DeferredEvidence] = try await client.readingsToMint(of: owner).ready
-            .filter { $0.openToOthers == true }
-        let sentences: [Phrase] = try await issue(entries, of: Set(devices.map(\.id)))
+        let sentences: [Phrase] = try await issueWaiting(of: Set(devices.map(\.id)), ownedBy: owner)
         let left: UInt64 = try await client.survey.sums(of: DeviceRanges(devices.map(\.id)))
             .waitingWattHours
         guard left > 0 else { return sentences }
@@ -215,9 +233,10 @@ extension Business {
     }
 
     /// - Returns: a sentence about the issued energy, and one about an unusual refusal.
-    private func issue(_ entries: [V1.DeferredEvidence], of devices: Set<DeviceID>) async throws
-        -> [Phrase]
+    func issueWaiting(of devices: Set<DeviceID>, ownedBy owner: AccountID) async throws -> [Phrase]
     {
+        let entries: [V1.DeferredEvidence] = try await client.readingsToMint(of: owner).ready.filter
+        { $0.openToOthers == true }
         var issued: UInt64 = 0
         var failure: FailureReason?
         try await signer.mint(entries, of: devices, channel: channel) { _, result in

@@ -52,16 +52,36 @@ struct UndecidedPapers {
         more = max(untouched.count - Self.limit, 0)
         // Only its contents tell whether a decision was about all devices, so the latest ones are
         // read.
-        let recent: [V1.DocumentHeader] = begun.sorted { $0.latest > $1.latest }.prefix(Self.limit)
-            .map(\.papers)
+        let recent: [V1.DocumentHeader] = begun.sorted { $0.latest > $1.latest }.map(\.papers)
+            .enumerated().filter {
+                $0 < Self.limit || answers(to: $1).reviews.contains(where: \.isOfProductLine)
+            }.map(\.element)
         let opened: [OpenedDocument] = try await business.documents.open(
             untouched.prefix(Self.limit) + recent + recent.flatMap { answers(to: $0).replies })
-        for thread in Dictionary(grouping: opened, by: \.header.thread).values.compactMap({
-            DocumentThread($0)
-        }) {
-            try await add(thread, after: answers(to: thread.first.header).reviews, business.client)
+        try await add(opened, for: business) { answers(to: $0).reviews }
+    }
+
+    private mutating func add(
+        _ opened: [OpenedDocument], for business: Business, reviews: (V1.DocumentHeader) -> [Review]
+    ) async throws {
+        let threads: [DocumentThread] = Dictionary(grouping: opened, by: \.header.thread).values
+            .compactMap { DocumentThread($0) }.sorted { $0.number > $1.number }
+        for thread in threads where !thread.describesProductLine(for: business.account) {
+            try await add(thread, after: reviews(thread.first.header), business.client)
+        }
+        for thread in threads where thread.describesProductLine(for: business.account) {
+            try await add(beyond: thread, business.client)
         }
         papers.sort { $0.document.header.number < $1.document.header.number }
+    }
+
+    /// The owner's unapproved devices that no other papers in the queue name.
+    private mutating func add(beyond line: DocumentThread, _ client: NodeClient) async throws {
+        let all: DeviceRanges = try await client.survey.unapproved(of: line.first.header.author)
+        let open: DeviceRanges = papers.compactMap(\.devices).reduce(
+            all.removing(line.declinedDevices)
+        ) { $0.removing($1) }
+        if open.count > 0 { papers.append((line.first, open)) }
     }
 
     private mutating func add(
@@ -98,6 +118,7 @@ struct UndecidedPapers {
         let isOutdated: Bool
         /// Whether it names a first day, or revokes.
         let isFinal: Bool
+        let isOfProductLine: Bool
     }
 
     /// By the number of their papers.
@@ -116,7 +137,8 @@ struct UndecidedPapers {
                 Review(
                     entry: entry.entry, devices: DeviceRanges(kept: review.devices),
                     isOutdated: entry.time < start && !review.devices.isEmpty,
-                    isFinal: review.firstDay != nil || review.revoke))
+                    isFinal: review.firstDay != nil || review.revoke,
+                    isOfProductLine: review.seenBefore != nil))
         }
         return reviews
     }

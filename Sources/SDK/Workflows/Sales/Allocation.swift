@@ -102,6 +102,13 @@ extension Business {
                 issued = CertificateChoice(line.kilowattHours, from: ready, for: .transfer).ranges
             }
             let taken: [DRECRange] = (allocation.ranges + issued).merged
+            if line.isBundle {
+                let chosen: [DRECRange] = try await choose(
+                    line.kilowattHours, acrossProducersOf: supply.subtracting(taken),
+                    pieces: LedgerLimits.rangesPerAction - taken.count)
+                allocation.lines.append(chosen.merged.oldestFirst)
+                continue
+            }
             let rest: CertificateChoice = .init(
                 line.kilowattHours - issued.kilowattHours, from: supply.subtracting(taken),
                 for: .transfer, pieces: LedgerLimits.rangesPerAction - taken.count)

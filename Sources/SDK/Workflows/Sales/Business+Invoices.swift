@@ -9,11 +9,14 @@ import Wire
 package struct ForwardState: Sendable {
     package let reservation: V1.Reservation
     package let committed: Int
-    /// The seller's devices that can still be committed.
-    package let open: DeviceRanges
+    /// The devices that can still be committed, for each producer that has a part in the sale.
+    let openByOwner: [AccountID: DeviceRanges]
     /// Whether suspensions leave the sale no device that can deliver.
     package let isSuspended: Bool
+    /// Whether the page has devices that the buyer has not asked for.
+    package var canGrow: Bool = false
 
+    package var open: DeviceRanges { DeviceRanges(openByOwner.values.flatMap(\.devices)) }
     package var isDelivering: Bool { committed > 0 }
 }
 
@@ -29,19 +32,51 @@ extension Business {
             let reservation = try await client.find(.reservation(entry)),
             reservation.buyer == deal.buyer, reservation.targetKilowattHours == terms.kilowattHours
         else { return nil }
-        let devices: RequestedDevices = try await client.survey.requested(
-            of: deal.seller, by: entry)
         let isOpen: Bool = ProtoReservationValue(reservation).takesAnswers(at: now)
-        // The buyer can add devices to a reservation, but the price is for the page's only.
-        var free: DeviceRanges = isOpen ? devices.free : DeviceRanges(kept: [])
-        if free.count > 0, let number = terms.lines.first?.page {
-            free = free.intersection(try await devicesOfPage(number) ?? DeviceRanges(kept: []))
+        let offered: DeviceRanges? = try await devices(forSaleIn: deal)
+        var owners: Set<AccountID> = .init(deal.producers)
+        if terms.lines[0].isBundle, let offered {
+            owners.formUnion(try await client.survey.byOwner(offered).keys)
         }
-        if let requested = terms.lines.first?.devices { free = free.intersection(requested) }
-        let canDeliver: Bool = free.count > 0 || devices.given.removing(devices.suspended).count > 0
+        var open: [AccountID: DeviceRanges] = [:]
+        var asked: [RequestedDevices] = []
+        for owner in owners {
+            let devices: RequestedDevices = try await client.survey.requested(of: owner, by: entry)
+            let free: DeviceRanges = devices.free.filter {
+                isOpen && offered?.contains($0) != false
+            }
+            if free.count + devices.given.count > 0 { open[owner] = free }
+            asked.append(devices)
+        }
+        let canDeliver: Bool =
+            open.values.contains { $0.count > 0 }
+            || asked.contains { $0.given.removing($0.suspended).count > 0 }
         return ForwardState(
-            reservation: reservation, committed: Int(devices.given.count), open: free,
-            isSuspended: !canDeliver && devices.suspended.count > 0)
+            reservation: reservation, committed: asked.reduce(0) { $0 + Int($1.given.count) },
+            openByOwner: open,
+            isSuspended: !canDeliver && asked.contains { $0.suspended.count > 0 },
+            canGrow: isOpen
+                && offered?.removing(DeviceRanges(kept: reservation.devices)).count ?? 0 > 0)
+    }
+
+    /// The buyer can add any device to a reservation, but the price is for the page's only. Its new
+    /// devices count once the sale is agreed; for I-RECs only those of the same facility.
+    func devices(forSaleIn deal: Deal) async throws -> DeviceRanges? {
+        guard let line = deal.terms?.lines.first, let page = line.page else {
+            return deal.terms?.lines.first?.devices
+        }
+        let listed: DeviceRanges = try await devicesOfPage(page) ?? DeviceRanges(kept: [])
+        guard let requested = line.devices,
+            let first = requested.runs.first.map({ DeviceID($0.lowerBound) })
+        else { return listed }
+        guard deal.stage == .agreed else { return listed.intersection(requested) }
+        guard line.hasIRECs, listed.removing(requested).count > 0 else { return listed }
+        let pools: [DeviceID: PoolID] = try await client.devices(
+            Array(listed.removing(requested).devices) + [first]
+        ).compactMapValues { $0.facilities?.last?.pool }
+        return listed.filter {
+            requested.contains($0) || pools[$0] != nil && pools[$0] == pools[first]
+        }
     }
 
     /// The account's forward sale that a reservation belongs to.
@@ -94,7 +129,40 @@ extension Business {
     /// A forward sale's energy by month, latest first.
     package func deliveries(of deal: Deal) async throws -> [V1.Delivery] {
         guard deal.stage == .agreed, let entry = deal.terms?.reservation else { return [] }
-        return try await client.all(.deliveries(to: entry, by: deal.seller))
+        var months: [CivilMonth: UInt64] = [:]
+        for producer in deal.producers {
+            for delivery in try await client.all(.deliveries(to: entry, by: producer)) {
+                months[delivery.month, default: 0] += delivery.wattHours
+            }
+        }
+        return months.sorted { $0.key > $1.key }.map(V1.Delivery.init)
+    }
+
+    /// Divides an invoice's energy by what each producer has delivered and is not invoiced yet.
+    private func producers(of wattHours: UInt64, before month: CivilMonth, in deal: Deal)
+        async throws -> [[AccountID: UInt64]]
+    {
+        guard deal.producers.count > 1, let entry = deal.terms?.reservation else { return [] }
+        var claims: [ProportionalShares.Claim] = []
+        for producer in deal.producers {
+            let due: UInt64 = try await client.all(.deliveries(to: entry, by: producer)).filter {
+                $0.month < month
+            }.reduce(0) { $0 + $1.wattHours }
+            let invoiced: UInt64 = deal.validInvoices.reduce(0) { sum, invoice in
+                let parts: [AccountID: UInt64] =
+                    invoice.document.sale.producers.first ?? [
+                        deal.seller: invoice.terms.lines[0].wattHours
+                    ]
+                return sum + parts[producer, default: 0]
+            }
+            claims.append(.init(replaced: 0, owed: due - min(due, invoiced)))
+        }
+        return [
+            Dictionary(
+                uniqueKeysWithValues: zip(
+                    deal.producers, ProportionalShares.divide(wattHours, among: claims)
+                ).filter { $1 > 0 })
+        ]
     }
 
     /// The invoice that is due; nil if everything is invoiced.
@@ -109,6 +177,15 @@ extension Business {
             }
             var draft: SaleDocument = .init(terms)
             draft.serials = deal.invoices.last?.document.sale.serials ?? []
+            if terms.lines.contains(where: \.isBundle) {
+                let lines: [[DRECRange]] =
+                    if terms.lines.count == 1 {
+                        [try await ranges(of: deal)]
+                    } else if draft.serials.isEmpty {
+                        try await allocate(terms, of: deal.seller, in: deal.sale?.entry).lines
+                    } else { draft.serials }
+                draft.producers = try await producers(of: lines, in: terms)
+            }
             if terms.hasIRECs {
                 draft.irecs = try await IRECNumbers(of: ranges(of: deal), client).text
             }
@@ -126,6 +203,7 @@ extension Business {
                 upTo: terms, after: deal.validInvoices)
         }
         var draft: SaleDocument = .init(terms)
+        draft.producers = try await producers(of: terms.lines[0].wattHours, before: month, in: deal)
         draft.series = try await client.projects(reservation.projects).values.flatMap(\.series).map(
             \.id
         ).sorted().map { "DREC\($0)" }.joined(separator: ", ")

@@ -29,13 +29,18 @@ extension Business {
         report["invoices"] = .array(deal.invoices.map(\.json))
         report["deposits"] = .array(deal.account.deposits.map(\.json))
         report["entries"] = .array(deal.account.entries.map { CanonicalJSON(texts: $0.fields) })
+        if deal.seller == account, !deal.statements.isEmpty {
+            report["shares"] = deal.statements.json
+            report["sharesDue"] = .boolean(try await owesClients(in: deal))
+        }
         return report
     }
 
     /// The reasons why energy of a forward sale is not delivered yet; nil if there are none.
     package func waiting(in deal: Deal) async throws -> Phrase? {
         guard deal.stage == .agreed, let entry = deal.terms?.reservation else { return nil }
-        return try await client.find(.waiting(for: entry, of: deal.seller))?.explanation
+        return try await client.find(
+            .waiting(for: entry, of: deal.producers.count > 1 ? nil : deal.seller))?.explanation
     }
 
     /// The response to a step: its number, its sale, and its prices as they were read.

@@ -35,7 +35,13 @@ extension Business {
         try await declareIfNew(declaration)
         var numbers: [LogIndex] = []
         for var purchase in purchases {
-            if purchase.period != nil { purchase.terms.reservation = try await reserve(purchase) }
+            if purchase.terms.hasIRECs, let sent = try await resume(&purchase, order: order) {
+                numbers.append(sent)
+                continue
+            }
+            if purchase.period != nil, purchase.terms.reservation == nil {
+                purchase.terms.reservation = try await reserve(purchase)
+            }
             numbers.append(try await send(purchase, billing: billing, note: note, order: order))
         }
         var news: [Phrase] = [Phrase("The request is sent.")] + purchases.map(\.terms.sentence)
@@ -49,6 +55,36 @@ extension Business {
             news.append(Phrase("Request each MWh’s I-REC within 30 days after its month."))
         }
         return Outcome(number: numbers[0], message: Phrase(sentences: news))
+    }
+
+    /// Finds what a killed run has left of a purchase: its unanswered request, or only its
+    /// reservation.
+    private func resume(_ purchase: inout Purchase, order: String) async throws -> LogIndex? {
+        let recent: [Deal] = try await threads(of: .request, after: nil).threads.compactMap {
+            Deal($0, at: now)
+        }.filter { $0.buyer == account }
+        var reservations: [LogIndex?] = [nil]
+        if purchase.period != nil {
+            let wanted: ProtoReserve = try await reservation(for: purchase).terms
+            reservations = try await client.page(.reservations(buyer: account)).items.filter {
+                let value: ProtoReservationValue = .init($0)
+                return value.given == 0 && $0.devices == wanted.devices
+                    && $0.end.rawValue == wanted.end
+                    && $0.targetKilowattHours == purchase.terms.kilowattHours
+                    && $0.start.rawValue == wanted.start
+            }.map(\.entry)
+        }
+        let same: Deal? = recent.first {
+            $0.stage == .requested && $0.seller == purchase.seller
+                && $0.request.sale.order ?? "" == order
+                && $0.terms?.lines == purchase.terms.lines
+                && $0.terms?.currency == purchase.terms.currency
+                && reservations.contains($0.terms?.reservation)
+        }
+        purchase.terms.reservation = reservations.compactMap(\.self).first { entry in
+            recent.allSatisfy { $0.thread.number < entry }
+        }
+        return same?.thread.number
     }
 
     /// Checks one line of a purchase against its page.
@@ -128,6 +164,7 @@ extension Business {
         }
         (line.name, line.origin) = (page.name ?? "", common)
         line.devices = DeviceRanges(kept: page.devices)
+        line.isBundle = page.clients != nil && !line.hasIRECs
         if isForward { line.origin.vintages = [] }
         // The rest of a project can always be bought.
         let least: UInt64 = min(

@@ -125,6 +125,7 @@ extension Business {
                 Phrase("The buyer asks for your price. Send a counter-offer."))
         }
         try await requireNoDebt()
+        if deal.stage != .agreed { try await requireMarkedBundles(in: terms) }
         if deal.isForward { return try await acceptForward(deal, state, &input) }
 
         let found: Allocation = try await allocateForEscrow(terms)
@@ -132,12 +133,13 @@ extension Business {
         var draft: SaleDocument = .init(terms.withoutDevices)
         if found.lines.count > 1 { draft.serials = found.lines }
         if terms.hasIRECs { draft.irecs = try await IRECNumbers(of: found.ranges, client).text }
+        draft.producers = try await producers(of: found.lines, in: terms)
         // Uploaded first, so that an invalid invoice or a full quota locks nothing.
         let invoice: AnyAction = try await uploadInvoice(draft, due: due, in: deal, &input, files)
         var sale: ProtoOpenSale = ProtoOpenSale()
         (sale.request, sale.buyer) = (deal.request.header.number.rawValue, deal.buyer.rawValue)
         (sale.ranges, sale.payBy) = (found.ranges.map { ProtoRange($0) }, due.rawValue)
-        let entry: LogIndex = try await submit(.openSale(sale))
+        let entry: LogIndex = try await open(sale, gathering: terms.bundled(found.lines))
         do { try await submit(numbered: invoice, &input) } catch let invalid as InvalidRequest {
             // A colleague has used the number since the first check.
             let next = Phrase(
@@ -201,17 +203,25 @@ extension Business {
         guard state.open.count > 0 || state.committed > 0 && deal.stage != .agreed else {
             throw ClientFailure.refused(Phrase("No device is left to commit for this period."))
         }
-        if deal.stage != .agreed {
-            try await submit(upload(.accepted, about: deal.request, in: deal, &input))
+        var acceptance: SaleDocument = .init()
+        acceptance.clients = Set(state.openByOwner.keys).subtracting(deal.producers).sorted()
+        if deal.stage != .agreed || !acceptance.clients.isEmpty {
+            try await submit(upload(.accepted, acceptance, about: deal.request, in: deal, &input))
         }
         guard !waits, state.open.count > 0 else {
             return Outcome(number: deal.thread.number, message: Phrase("The terms are accepted."))
         }
-        _ = try await ReservationAnswers(signer, channel: channel).answer(
-            state.reservation.entry, state.open, declined: false)
+        try await answer(state, declines: false)
         return Outcome(
             number: deal.thread.number,
             message: Phrase("The devices’ energy now goes to the buyer."))
+    }
+
+    private func answer(_ state: ForwardState, declines: Bool) async throws {
+        for (owner, devices) in state.openByOwner where devices.count > 0 {
+            _ = try await ReservationAnswers(signer(for: owner), channel: channel).answer(
+                state.reservation.entry, devices, declined: declines)
+        }
     }
 
     /// Needs no contents, so it works at any node and for the initiative.
@@ -258,8 +268,7 @@ extension Business {
             return try await withdraw(deal.request.header)
         }
         if let state, state.open.count > 0, state.reservation.end > now {
-            _ = try await ReservationAnswers(signer, channel: channel).answer(
-                state.reservation.entry, state.open, declined: true)
+            try await answer(state, declines: true)
         }
         return Outcome(
             number: try await submit(upload(.declined, about: deal.request, in: deal, &input)),

@@ -71,11 +71,14 @@ package struct Earnings: Sendable {
     private static let textColumns: Set<String> = ["project", "number", "invoice", "buyerName"]
 
     private var items: [Item] = []
-    fileprivate var names: [AccountID: String] = [:]
+    /// Of its own sales across clients, and of those in which it is a client.
+    package fileprivate(set) var statements: [ShareStatement]
+    package fileprivate(set) var names: [AccountID: String] = [:]
     /// The number of sales with documents that could not be fetched.
-    package private(set) var incomplete: Int = 0
+    package fileprivate(set) var incomplete: Int = 0
 
     package init(_ sales: [Deal], at now: Timestamp) {
+        statements = sales.flatMap(\.statements)
         incomplete = sales.count { !$0.thread.isComplete }
         for deal in sales.reversed() {
             for entry in deal.account.entries {
@@ -137,6 +140,7 @@ package struct Earnings: Sendable {
         [
             "items": .array(rows.map { CanonicalJSON(texts: $0.fields) }),
             "entries": .array(entries.map { CanonicalJSON(texts: $0) }),
+            "shares": statements.json,
             "incompleteSales": .integer(Int64(incomplete)),
         ]
     }
@@ -172,7 +176,15 @@ extension Business {
                 earnings.add(sale, in: entry)
             }
         }
-        earnings.names = try await client.accounts(earnings.buyers).compactMapValues(\.legalName)
+        if try await client.hasRules10() {
+            let received: (statements: [ShareStatement], missing: Int) =
+                try await receivedStatements()
+            earnings.statements += received.statements
+            earnings.incomplete += received.missing
+        }
+        earnings.names = try await client.accounts(
+            earnings.buyers.union(earnings.statements.flatMap { [$0.seller, $0.producer] })
+        ).compactMapValues(\.legalName)
         return earnings
     }
 }

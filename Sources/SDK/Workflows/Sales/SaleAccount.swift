@@ -12,6 +12,9 @@ package struct SaleAccount: Sendable {
     package private(set) var invoices: [Invoice] = []
     /// The requests for a deposit. They ask for money, but the buyer does not owe it yet.
     package private(set) var deposits: [Invoice] = []
+    /// Empty unless clients have a part. A deposit is shared when an invoice takes it.
+    package private(set) var producerShares: [ProducerShare] = []
+    private var shared: [AccountID: ProducerShare.Amounts] = [:]
     /// Whether an invoice was left out because of its currency.
     private(set) var hasForeignInvoice: Bool = false
     private(set) var utcOffset: Int = 0
@@ -31,11 +34,33 @@ package struct SaleAccount: Sendable {
         for document in fromSeller {
             if let sale = closing, let time = sale.closed, document.follows(closingAt: time) {
                 close(sale)
+                shareLatestEntry()
                 closing = nil
             }
             apply(document)
+            shareLatestEntry()
         }
         if let closing { close(closing) }
+        shareLatestEntry()
+    }
+
+    private mutating func shareLatestEntry() {
+        guard let entry = entries.last,
+            !shared.isEmpty || invoices.last?.document.sale.producers.isEmpty == false
+        else { return }
+        var totals: [AccountID: ProducerShare.Amounts] = shared.mapValues { _ in .init() }
+        for (producer, part) in invoices.flatMap(\.producerAmounts) {
+            totals[producer, default: .init()].add(part)
+        }
+        for (producer, total) in totals.sorted(by: { $0.key < $1.key })
+        where total != shared[producer] {
+            var change: ProducerShare.Amounts = total
+            change.add(shared[producer, default: .init()], times: -1)
+            producerShares.append(
+                ProducerShare(producer: producer, kind: entry.kind, day: entry.day, amounts: change)
+            )
+        }
+        shared = totals
     }
 
     // MARK: Sums

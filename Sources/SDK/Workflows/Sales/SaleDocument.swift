@@ -147,6 +147,42 @@ package struct SaleDocument: Equatable, Sendable {
         }
     }
 
+    /// In a sale across clients: the Wh of each producer, for each line of an invoice.
+    var producers: [[AccountID: UInt64]] {
+        get {
+            (0..<SaleTerms.lineLimit).lazy.map { fields["producers.\($0)"] }.prefix { $0 != nil }
+                .map { text in
+                    (text ?? "").split(separator: " ").reduce(into: [:]) { all, item in
+                        let parts: [String] = item.split(separator: ":").map { String($0) }
+                        guard parts.count == 2, let id = AccountID(argument: parts[0]),
+                            let energy = UInt64(decimal: parts[1]),
+                            energy <= SaleTerms.kilowattHours.upperBound * WattHours.perDREC
+                        else { return }
+                        all[id] = energy
+                    }
+                }
+        }
+        set {
+            for (index, line) in newValue.enumerated() {
+                fields["producers.\(index)"] = line.sorted { $0.key < $1.key }.map { "\($0):\($1)" }
+                    .joined(separator: " ")
+            }
+        }
+    }
+
+    /// The clients whose devices the seller commits with an acceptance of future energy.
+    var clients: [AccountID] {
+        get {
+            (fields["clients"] ?? "").split(separator: " ").compactMap {
+                AccountID(argument: String($0))
+            }
+        }
+        set {
+            fields["clients"] =
+                newValue.isEmpty ? nil : newValue.map(\.description).joined(separator: " ")
+        }
+    }
+
     private subscript(entry name: String) -> LogIndex? {
         get { fields[name].flatMap { LogIndex(argument: $0) } }
         set { fields[name] = newValue.map { "\($0.rawValue)" } }

@@ -17,6 +17,8 @@ package struct SaleTerms: Equatable, Sendable {
         /// Minor units per MWh; nil if the buyer asks for a quote.
         package var price: UInt64?
         package var hasIRECs: Bool = false
+        /// Whether the page has devices of the seller's clients.
+        package var isBundle: Bool = false
         /// For future energy with I-RECs: the price of energy that does not become one.
         package var plainPrice: UInt64?
 
@@ -112,6 +114,7 @@ package struct SaleTerms: Equatable, Sendable {
             own["devices"] = line.devices?.text
             own["wattHours"] = "\(line.wattHours)"
             own["price"] = line.price.map { "\($0)" }
+            own["clients"] = line.isBundle ? "yes" : nil
             own["irec"] = line.hasIRECs ? "yes" : nil
             own["plain.price"] = line.plainPrice.map { "\($0)" }
             for (name, value) in own { fields["line.\(index).\(name)"] = value }
@@ -142,6 +145,7 @@ extension SaleTerms {
                     devices: fields[prefix + "devices"].flatMap { DeviceRanges($0) },
                     wattHours: wattHours,
                     price: price > 0 ? price : nil, hasIRECs: fields[prefix + "irec"] == "yes",
+                    isBundle: fields[prefix + "clients"] == "yes",
                     plainPrice: fields[prefix + "plain.price"].flatMap { UInt64(decimal: $0) }
                         .flatMap { $0 > 0 ? $0 : nil }))
         }
@@ -151,6 +155,8 @@ extension SaleTerms {
             reservation == nil
             ? Set(kinds).count == 1
             : kinds.count == 1 || fields["type"] == "invoice" && kinds == [true, false]
-        guard fits, lines.allSatisfy({ $0.fractionProblem == nil }) else { return nil }
+        guard fits, lines.allSatisfy({ !$0.isBundle || $0.page != nil && !$0.hasIRECs }),
+            lines.allSatisfy({ $0.fractionProblem == nil })
+        else { return nil }
     }
 }

@@ -25,11 +25,12 @@ export const MESSAGES = {
     55: ["commit_document", "CommitDocument"], 56: ["review_document", "ReviewDocument"],
     57: ["replace_takeover_key", "ReplaceTakeoverKey"], 58: ["inspect", "Inspect"],
     59: ["declare", "Declare"], 60: ["waive_allowance", "WaiveAllowance"],
-    70: ["submit_reads", "SubmitReads"], 71: ["submit_evidence", "SubmitEvidence"],
-    72: ["attest", "Attest"], 73: ["revoke_attestation", "RevokeAttestation"],
-    74: ["issue", "Issue"], 75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"],
-    91: ["trade", "Trade"], 92: ["redeem", "Redeem"], 93: ["retire", "Retire"],
-    94: ["reserve", "Reserve"], 95: ["change_reservation", "ChangeReservation"],
+    61: ["change_sponsor", "ChangeSponsor"], 70: ["submit_reads", "SubmitReads"],
+    71: ["submit_evidence", "SubmitEvidence"], 72: ["attest", "Attest"],
+    73: ["revoke_attestation", "RevokeAttestation"], 74: ["issue", "Issue"],
+    75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"], 91: ["trade", "Trade"],
+    92: ["redeem", "Redeem"], 93: ["retire", "Retire"], 94: ["reserve", "Reserve"],
+    95: ["change_reservation", "ChangeReservation"],
     96: ["request_certificates", "RequestCertificates"],
     97: ["anchor_certificates", "AnchorCertificates"],
     98: ["anchor_retirement", "AnchorRetirement"], 99: ["recall", "Recall"],
@@ -230,7 +231,7 @@ export const MESSAGES = {
   ReviewDocument: {
     1: ["document", "u64"], 2: ["commitment", "bytes"], 3: ["account", "u64"],
     4: ["devices", ["DeviceRange"]], 5: ["revoke", "bool"], 6: ["firstDay", "u64"],
-    7: ["checkedMeters", "bool"],
+    7: ["checkedMeters", "bool"], 8: ["seenBefore", "u64"],
   },
   ReplaceTakeoverKey: {
     1: ["account", "u64"], 2: ["key", "bytes"], 3: ["allowsRecovery", "bool"],
@@ -243,9 +244,13 @@ export const MESSAGES = {
   },
   Declare: {
     1: ["ownAttributes", "enum"], 2: ["notTraded", "enum"], 3: ["tradeAccount", "text"],
+    4: ["creditAddsUp", "enum"],
   },
   WaiveAllowance: {
 
+  },
+  ChangeSponsor: {
+    1: ["client", "u64"], 2: ["former", "u64"], 3: ["sponsor", "u64"],
   },
   SubmitReads: {
     1: ["deferMint", "bool"], 2: ["replaces", ["ReplacedReads"]],

@@ -8,13 +8,14 @@ struct ManualPages: Sendable {
     private static let hitLimit: Int = 12
     private static let fileTypes: [String: String] = [
         ".css": "text/css; charset=utf-8", ".png": "image/png", ".svg": "image/svg+xml",
+        ".proto": "text/plain; charset=utf-8",
     ]
 
     let site: PublicSite
     private var book: ManualBook { .embedded }
 
     func response(to request: Request, _ asked: PageRequest) -> Response {
-        if let type = Self.fileTypes[String(asked.id.suffix(4))],
+        if let type = Self.fileTypes.first(where: { asked.id.hasSuffix($0.key) })?.value,
             let bytes = ManualFiles.bytes(of: asked.id)
         {
             return PageResponse.manual(bytes, type: type, for: request)

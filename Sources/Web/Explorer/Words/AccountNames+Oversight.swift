@@ -24,6 +24,13 @@ extension AccountNames {
     mutating func review(_ review: ProtoReviewValue?) async throws -> HTML {
         guard let review else { return .empty }
         let name: HTML = try await link(AccountID(review.reviewer))
+        if review.productLine {
+            return .paragraph(
+                Icon.check.html,
+                tr(
+                    "{name} reviewed the product line, not each device. Approved on {day}.",
+                    ["name": name, "day": CivilDay(Timestamp(review.time))]))
+        }
         return .paragraph(
             Icon.check.html,
             tr(

@@ -6,6 +6,14 @@ extension OpenAPI {
     static let tokenSchemas: [String: Shape] = [
         "DeviceRow": .extensible(deviceRow), "DeviceTable": table(of: "DeviceRow"),
         "ReadingRow": .extensible(readingRow), "ReadingTable": table(of: "ReadingRow"),
+        "PaymentRow": .extensible(paymentRow), "PaymentTable": table(of: "PaymentRow"),
+        "AttestationResult": .object([
+            "attested": .small,
+            "absent": .described(.small, "Your table has none of their readings."),
+            "differing": .small, "differingEntries": .described(.list(.number), "The first 200."),
+            "refusals": .list(.object(["entry": .number, "reason": .text("In English.")])),
+            "left": .described(.small, "Agreeing ones beyond 100,000. Send the table again."),
+        ]),
         "AccountRequest": accountRequest, "NewAccount": newAccount,
         "TransferRequest": selection.with(["to": .text("The recipient's number, A3, or name.")]),
         "RedemptionRequest": selection.with([
@@ -30,6 +38,10 @@ extension OpenAPI {
                 "total": .described(.natural, "All steps of that stage."),
             ]),
         "Job": job,
+        "ImportResult": importResult,
+        "ExpectedResult": .object([
+            "result": .ref("ImportResult"), "refusals": .list(.ref("RefusedRow")),
+        ]),
         "NotificationPage": .object([
             "items": .list(.ref("Notification")), "next": .orNull(.text("The next page's cursor.")),
         ]),
@@ -86,6 +98,16 @@ extension OpenAPI {
         "timeZone": .text("The zone of `countsFrom` and `deemedThrough`."),
     ])
 
+    private static let paymentRow: Shape = .object([
+        "deviceExternalId": .text("The owner's own id of the device."),
+        "paidAt": .text("An ISO 8601 date or time."),
+    ]).with(optional: [
+        "paidDays": .described(.small, "1 to 366. Without it 31 are assumed."),
+        "paymentId": .text("Tells apart payments of one time, and names one that is corrected."),
+        "revertedAt": .text("Set if the payment is taken back."),
+        "client": .text("The device's owner, if several clients use its id."),
+    ])
+
     private static let readingRow = Shape.object([
         "device": .text("The owner's own id of the device."),
         "start": .text("The start of the period, as an ISO 8601 date or time."),
@@ -132,6 +154,32 @@ extension OpenAPI {
     ]).with(optional: [
         "waiting": .described(.small, "Recorded rows that wait for an approval of their device."),
         "declaredWattHours": .described(.number, "Issued without an approval, as declared."),
+        "result": .ref("ImportResult"),
+        "devices": .described(
+            .list(
+                .object([
+                    "line": .small, "externalId": .text("Your name."), "id": .text("Such as D5."),
+                    "owner": .account,
+                ])), "The device of each row that was not refused."),
+    ])
+
+    private static let importResult: Shape = .object([
+        "rows": .described(.small, "Recorded, known, kept, refused, ignored and unchecked rows."),
+        "recorded": .small, "known": .small, "refused": .small,
+        "kept": .described(.small, "Payments that are recorded when their days are over."),
+        "ignored": .described(.small, "Rows without a value, totals, and failed payments."),
+        "unchecked": .described(.small, "Rows beyond the limits of a dry run."),
+        "issuedWattHours": .number,
+        "declaredWattHours": .described(.number, "The issued part that had no approval."),
+        "waitingWattHours": .described(.number, "Waits for an approval of its device."),
+        "heldWattHours": .described(.number, "Waits for a review, or for attestors."),
+        "withdrawn": .described(.small, "Recorded readings that were replaced."),
+        "lostWattHours": .described(.number, "Energy of other readings that went with them."),
+        "assumedRows": .described(.small, "Payments that name no days, and got the usual ones."),
+        "uncountedDays": .described(.number, "Paid days that an early payment cut off."),
+        "overstatedDevices": .list(.text("It has readings whose payment was taken back.")),
+        "ignoredFields": .list(.text("A field or column that was not read.")),
+        "notes": .list(.text("A remark in English.")),
     ])
 
     private static let accountRequest: Shape = Shape.object([

@@ -14,6 +14,9 @@ extension OpenAPI {
         let acting = "/v1/acting/{account}"
         let readings = upload(
             "submitReadings", "Submit meter readings.", "ReadingTable", options: readingOptions)
+        let payments: TokenOperation = upload(
+            "submitPayments", "Submit payments for devices without a meter.", "PaymentTable",
+            options: readingOptions)
         let transfers = transaction("transfer", "Transfer D-RECs.", "TransferRequest")
         let devices = upload("registerDevices", "Register devices.", "DeviceTable")
         let redemptions = transaction("redeem", "Redeem D-RECs.", "RedemptionRequest")
@@ -33,6 +36,11 @@ extension OpenAPI {
             "\(acting)/notifications": ["get": notifications.json],
             "\(acting)/readings": ["post": readings.json],
             "\(acting)/reads": ["post": readings.alias("submitReads").json],
+            "\(acting)/payments": ["post": payments.json],
+            "\(acting)/dry-run/devices": ["post": devices.dryRun("checkDevices").json],
+            "\(acting)/dry-run/readings": ["post": readings.dryRun("checkReadings").json],
+            "\(acting)/dry-run/payments": ["post": payments.dryRun("checkPayments").json],
+            "\(acting)/attestations": ["post": attestation(like: readings).json],
             "\(acting)/transfers": ["post": transfers.json],
             "\(acting)/trades": ["post": transfers.alias("trade").json],
             "\(acting)/redemptions": ["post": redemptions.json],
@@ -50,6 +58,13 @@ extension OpenAPI {
         /// By media type; empty for a query.
         var body: [String: Shape] = [:]
         let responses: [String: CanonicalJSON]
+
+        func dryRun(_ name: String) -> TokenOperation {
+            TokenOperation(
+                id: name, summary: "The result that `\(id)` would have. Nothing is recorded.",
+                parameters: parameters, body: body,
+                responses: ["200": response("The expected result.", .ref("ExpectedResult"))])
+        }
 
         func alias(_ name: String) -> TokenOperation {
             var alias = self
@@ -156,6 +171,16 @@ extension OpenAPI {
                 "application/octet-stream": .described(
                     .file, "CSV or .xlsx, also as .gz or .zip, of at most 100 MB."),
             ], responses: jobResponses)
+    }
+
+    private static func attestation(like readings: TokenOperation) -> TokenOperation {
+        let options: [CanonicalJSON] = readingOptions.filter {
+            !["wait", "groupEvidence"].contains($0.key)
+        }.map { parameter($0.key, in: "query", $0.value, isRequired: false) }
+        return TokenOperation(
+            id: "attest", summary: "Attest the waiting entries that agree with your own readings.",
+            parameters: [actingAccount] + options, body: readings.body,
+            responses: ["200": response("Numbers of entries.", .ref("AttestationResult"))])
     }
 
     private static func transaction(

@@ -64,6 +64,7 @@ struct AdversaryStory {
         let now = ledger.now.rawValue
         let numbers: [[String]: [UInt64]] = [
             ["account", "to", "buyer", "delegate", "readers", "attestor"]: [3, 4, 5, 7, 8, 9],
+            ["client"]: [0, 3], ["former"]: [0, 1, 2], ["sponsor"]: [0, 4, 9],
             ["holder"]: [4, 5], ["producer", "owner"]: [3],
             ["device", "devices"]: [1, 3], ["recall"]: [recall], ["sale"]: [sale],
             ["document"]: [papers, document], ["roles"]: [0, 2, 4, 8, 16],

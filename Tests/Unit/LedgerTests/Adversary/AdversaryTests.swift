@@ -39,6 +39,15 @@ struct AdversaryTests {
             faults == (rules == 9 ? [.restrictedTooLong, .shellApproved, .membersBlocked] : []))
     }
 
+    @Test("A former sponsor keeps no power, and a new one undoes nothing")
+    func departure() throws {
+        let start = try DepartureStory()
+        for seed in TestTier.seeds(60, quick: 30, large: 1_000) {
+            var story = start
+            try story.play(seed: seed)
+        }
+    }
+
     @Test("Under rules 9 it does both")
     func olderRules() throws {
         let start = try AdversaryStory(rules: 9)

@@ -17,5 +17,6 @@ extension RecordedHistory {
             SampleNetwork.report(.apply, of: SampleNetwork.range(1, 1_000), to: []),
             as: Self.initiative, by: "initiative")
         try apply(.waiveAllowance(.init()), as: Self.initiative, by: "initiative")
+        try apply(.changeSponsor(.with { $0.client = Self.buyer }), as: 4, by: "aggregator")
     }
 }

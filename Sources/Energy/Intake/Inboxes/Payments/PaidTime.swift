@@ -13,18 +13,30 @@ package struct PaidTime: Sendable {
     /// The end of the first period that is not over.
     package private(set) var due: Timestamp?
 
-    /// As in a file, a payment counts until the next one, and for at most its days.
-    package init(
-        _ payments: [(paid: Timestamp, days: Int)], handled old: RangeSet<Timestamp>, now: Timestamp
-    ) {
-        let days: [(key: Timestamp, value: Int)] = Dictionary(payments, uniquingKeysWith: +)
-            .filter { $0.value > 0 }.sorted { $0.key < $1.key }
-        let periods: [Range<Timestamp>] = zip(days, days.dropFirst().map(\.key) + [.maximum]).map {
-            payment, next in
+    /// The period of each payment, ascending.
+    ///
+    /// - Parameter addsUp: whether a payment's days start when the earlier ones are used up.
+    ///   Otherwise   it counts until the next payment, and for at most its days.
+    package static func periods(of payments: [(paid: Timestamp, days: Int)], addsUp: Bool) -> [(
+        paid: Timestamp, period: Range<Timestamp>
+    )] {
+        let days: [(key: Timestamp, value: Int)] = Dictionary(payments, uniquingKeysWith: +).filter
+        { $0.value > 0 }.sorted { $0.key < $1.key }
+        var end: Timestamp = .init(0)
+        return zip(days, days.dropFirst().map(\.key) + [.maximum]).map { payment, next in
+            let start: Timestamp = max(payment.key, end)
             let seconds: UInt64 =
                 UInt64(min(payment.value, ProspectPayment.dayLimit)) * Timestamp.secondsPerDay
-            return payment.key..<min(next, Timestamp(payment.key.rawValue + seconds))
+            end = max(start, min(addsUp ? .maximum : next, Timestamp(start.rawValue + seconds)))
+            return (payment.key, start..<end)
         }
+    }
+
+    package init(
+        _ payments: [(paid: Timestamp, days: Int)], addsUp: Bool = false,
+        handled old: RangeSet<Timestamp>, now: Timestamp
+    ) {
+        let periods: [Range<Timestamp>] = Self.periods(of: payments, addsUp: addsUp).map(\.period)
         unpaid = old.subtracting(RangeSet(periods))
         handled = old.subtracting(unpaid)
         for period in periods where due == nil {

@@ -14,30 +14,16 @@ package struct ProspectPayment: Hashable, Sendable {
 
     /// MicroPowerManager sends numbers as strings; other programs send ids as numbers.
     private struct Cell: Decodable {
-        let text: String
+        /// Nil for any other value but null.
+        let text: String?
 
         init(from decoder: any Decoder) throws {
             let value: any SingleValueDecodingContainer = try decoder.singleValueContainer()
-            text = try (try? value.decode(String.self)) ?? String(value.decode(UInt64.self))
+            text =
+                value.decodeNil()
+                ? ""
+                : (try? value.decode(String.self)) ?? (try? value.decode(UInt64.self))?.description
         }
-    }
-
-    private struct Row: Decodable {
-        enum CodingKeys: String, CodingKey {
-            case id = "payment_external_id"
-            case device = "account_external_id"
-            case paid = "paid_at"
-            case days = "days_active"
-            case reverted = "reverted_at"
-            case purpose
-        }
-
-        let id: Cell?
-        let device: Cell?
-        let paid: Cell?
-        let days: Cell?
-        let reverted: Cell?
-        let purpose: Cell?
     }
 
     package static let dayLimit: Int = 366
@@ -49,22 +35,40 @@ package struct ProspectPayment: Hashable, Sendable {
     /// Nil if the sender does not state them.
     package private(set) var days: Int?
     package let isReverted: Bool
+    package let isPending: Bool
     /// Empty if the sender states none.
     package let purpose: String
+    /// The names of the fields that are not read.
+    package let ignoredFields: Set<String>
 
     init(json bytes: [UInt8]) throws(Problem) {
         guard String(validating: bytes, as: UTF8.self) != nil,
-            let row: Row = try? JSONDecoder().decode(Row.self, from: Data(bytes))
+            let row = try? JSONDecoder().decode([String: Cell].self, from: Data(bytes))
         else { throw .row }
-        id = row.id?.text ?? ""
+        let names: [String] = row.keys.sorted()
+        let keys: [String] = names.map(\.nameKey)
+        var texts: [PaymentField: String] = [:]
+        var unread: Set<String> = Set(names).subtracting(["purpose"])
+        for field in PaymentField.allCases {
+            guard let index = field.index(among: keys) else { continue }
+            guard let text = row[names[index]]?.text else { throw .row }
+            texts[field] = text
+            unread.remove(names[index])
+        }
+        ignoredFields = unread
+        id = texts[.id] ?? ""
         guard (1...Self.idLimit).contains(id.utf8.count) else { throw .id }
-        guard let device = ExternalID(written: row.device?.text ?? "") else { throw .device }
+        guard let device = ExternalID(written: texts[.device] ?? "") else { throw .device }
         self.device = device
-        guard let paid: Timestamp = Self.time(row.paid?.text ?? "") else { throw .time }
+        guard let paid: Timestamp = Self.time(texts[.time] ?? "") else { throw .time }
         self.paid = paid
-        isReverted = row.reverted?.text.isEmpty == false
-        purpose = row.purpose?.text ?? ""
-        guard let text: String = row.days?.text, !text.isEmpty else { return }
+        isReverted =
+            texts[.reversal]?.isEmpty == false
+            || PaymentStatus.isReversal(texts[.status, default: ""])
+        isPending = PaymentStatus.isPending(texts[.status, default: ""])
+        if PaymentStatus.isFailure(texts[.status, default: ""]) { texts[.days] = "0" }
+        purpose = row["purpose"]?.text ?? ""
+        guard let text: String = texts[.days], !text.isEmpty else { return }
         guard let count = try? TypedValue.number(text), count <= Self.dayLimit else { throw .days }
         days = Int(count)
     }

@@ -15,6 +15,8 @@ extension InboxRun {
         let device: DeviceWindow.Device
         let listing: Int
         let time: PaidTime
+        /// Without the time that uploads have dealt with.
+        let new: [Range<Timestamp>]
         /// Refused periods that are no longer paid in full.
         let obsoleteFindings: [Int64]
 
@@ -95,11 +97,15 @@ extension InboxRun {
     /// Only time without a reading is recorded, so repeating this after a kill changes nothing.
     func recordPayments() async throws {
         try await forDueSites { sites in
+            let devices: [DeviceWindow.Device] = sites.compactMap(\.device)
+            let adding: Set<AccountID> = try await client.addingCredit(
+                among: Set(devices.map(\.owner)))
             let payers: [Payer] = try await store.queue.read { db in
-                try sites.compactMap { try payer($0, db) }
+                let books: [DeviceID: PaymentBook] = try PaymentBook.load(devices.map(\.id), db)
+                return try sites.compactMap { try payer($0, books, adding: adding, db) }
             }
             let windows: [DeviceWindow] = try await client.derivedWindows(
-                in: payers.flatMap { $0.windows($0.time.new) })
+                in: payers.flatMap { $0.windows($0.new) })
             try await store.save(try await recorder.record(windows), of: connection)
             let overstated: [Finding] = try await overstatedReadings(of: payers)
             try await store.queue.write { db in
@@ -115,20 +121,19 @@ extension InboxRun {
         }
     }
 
-    private func payer(_ site: Site, _ db: Database) throws -> Payer? {
+    private func payer(
+        _ site: Site, _ books: [DeviceID: PaymentBook], adding: Set<AccountID>, _ db: Database
+    ) throws -> Payer? {
         guard let device = site.device else { return nil }
         func period(_ row: Row) -> Range<Timestamp> {
             Timestamp(row.unsigned("start"))..<Timestamp(row.unsigned("finish"))
         }
-        let payments: [(paid: Timestamp, days: Int)] = try db.cached(
-            """
-            SELECT paid, coalesce(days, usualDays) FROM payment
-            WHERE site = \(site.id) AND NOT isReverted AND paid >= \(connection.inbox?.firstPayment)
-            """
-        ).map { (Timestamp($0[0] as UInt64), $0[1]) }
+        let book: PaymentBook = books[device.id, default: .init()]
+        let payments: [(paid: Timestamp, days: Int)] = book.history.days
+        let addsUp: Bool = adding.contains(device.owner)
         let handled: RangeSet<Timestamp> = RangeSet(
             try db.cached("SELECT * FROM paid_time WHERE site = \(site.id)").map(period))
-        var time: PaidTime = PaidTime(payments, handled: handled, now: now)
+        var time: PaidTime = .init(payments, addsUp: addsUp, handled: handled, now: now)
         var obsolete: [Row] = []
         if !time.unpaid.isEmpty {
             obsolete = try db.cached(
@@ -138,12 +143,14 @@ extension InboxRun {
                 """
             ).filter { !time.unpaid.isDisjoint(RangeSet(period($0))) }
             time = PaidTime(
-                payments, handled: handled.subtracting(RangeSet(obsolete.map(period))), now: now)
+                payments, addsUp: addsUp,
+                handled: handled.subtracting(RangeSet(obsolete.map(period))), now: now)
         }
         return Payer(
             site: site.id, device: device,
             listing: try db.cached("SELECT listing FROM site WHERE id = \(site.id)")[0][0],
-            time: time, obsoleteFindings: obsolete.map { $0["id"] })
+            time: time, new: time.new.flatMap { RangeSet($0).subtracting(book.handled).ranges },
+            obsoleteFindings: obsolete.map { $0["id"] })
     }
 
     private func save(_ payer: Payer, _ db: Database) throws {

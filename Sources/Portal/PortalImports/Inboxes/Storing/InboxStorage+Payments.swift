@@ -1,17 +1,32 @@
+package import Client
 import GRDB
 package import Intake
 import Primitives
+import Synchronization
 
 extension InboxStorage {
     /// - Returns: the number of payments for which the inbox has no room.
-    package func store(_ batch: [ProspectPayment]) async throws -> Int {
+    package func store(_ batch: [ProspectPayment], counting result: inout ImportResult) async throws
+        -> Int
+    {
         let coded: [(code: String, payer: String, ProspectPayment)] = batch.map {
             (code(of: "payment " + $0.id), code(of: $0.device.folded), $0)
         }
-        return try await writer.write { try store(coded, $0) }
+        let counted: Mutex<ImportResult> = .init(result)
+        let dropped: Int = try await writer.write { [before = result] db in
+            var after: ImportResult = before
+            let dropped: Int = try store(coded, &after, db)
+            counted.withLock { [after] in $0 = after }
+            return dropped
+        }
+        result = counted.withLock { $0 }
+        return dropped
     }
 
-    private func store(_ batch: [(code: String, payer: String, ProspectPayment)], _ db: Database)
+    private func store(
+        _ batch: [(code: String, payer: String, ProspectPayment)], _ result: inout ImportResult,
+        _ db: Database
+    )
         throws -> Int
     {
         let inbox: Inbox = connection.inbox ?? Inbox()
@@ -29,14 +44,17 @@ extension InboxStorage {
                 """)
         let save: Statement = try db.cachedStatement(
             sql: """
-                INSERT INTO payment VALUES (?, ?, ?, ?, ?, ?, ?)
+                INSERT INTO payment VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                 ON CONFLICT DO UPDATE SET site = ?2, paid = ?3, days = ?4, isReverted = ?6
                 """)
         for (code, payer, payment) in batch {
             let paid: UInt64 = payment.paid.rawValue
             let old: Row? = try Row.fetchOne(
                 find, arguments: [payer, paid, payment.days, payment.isReverted, code])
-            if old.map({ $0[1] as Bool }) ?? inbox.ignores(payment) { continue }
+            if payment.isPending || old.map({ $0[1] as Bool }) ?? inbox.ignores(payment) {
+                if old == nil { result.ignored += 1 } else { result.known += 1 }
+                continue
+            }
             guard old != nil || count < Inbox.paymentLimit,
                 let site = try site(payer, named: payment.device, count: &sites, db)
             else {
@@ -45,7 +63,14 @@ extension InboxStorage {
             }
             try save.execute(arguments: [
                 code, site, paid, payment.days, inbox.days, payment.isReverted, now,
+                PaymentHistory.Payment.hash(ofID: payment.id),
             ])
+            if payment.isReverted || payment.days == 0 {
+                result.ignored += 1
+            } else {
+                result.kept += 1
+            }
+            if payment.days == nil, !payment.isReverted { result.assumedRows += 1 }
             changed.formUnion([site, old?[0] ?? site])
             if old == nil { count += 1 }
         }

@@ -22,6 +22,8 @@ extension V1 {
         package var approvedWatts: UInt64?
         package var recovery: Recovery?
         package var declaration: Declaration?
+        package var formerSponsor: AccountID?
+        package var sponsorChanged: Timestamp?
         package var allowanceWattHours: UInt64?
     }
 

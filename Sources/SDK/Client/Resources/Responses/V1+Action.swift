@@ -53,6 +53,7 @@ extension V1 {
         case commentOnProposal(CommentOnProposal)
         case declare(Declare)
         case waiveAllowance
+        case changeSponsor(ChangeSponsor)
         case transferUnits(TransferUnits)
         case extendOffer(ExtendOffer)
         case reduceOffer(ReduceOffer)
@@ -125,6 +126,7 @@ extension V1.Action {
         case .commentOnProposal: self = .commentOnProposal(try .init(from: decoder))
         case .declare: self = .declare(try .init(from: decoder))
         case .waiveAllowance: self = .waiveAllowance
+        case .changeSponsor: self = .changeSponsor(try .init(from: decoder))
         case .setRate: self = .setRate(try .init(from: decoder))
         case .transferUnits: self = .transferUnits(try .init(from: decoder))
         case .extendOffer: self = .extendOffer(try .init(from: decoder))
@@ -194,6 +196,7 @@ extension V1.Action {
         case .commentOnProposal: .commentOnProposal
         case .declare: .declare
         case .waiveAllowance: .waiveAllowance
+        case .changeSponsor: .changeSponsor
         case .transferUnits: .transferUnits
         case .extendOffer: .extendOffer
         case .reduceOffer: .reduceOffer

@@ -38,6 +38,7 @@ extension V1 {
         package var review: Approval?
         package var suspension: Suspension?
         package var coverage: Coverage?
+        package var earlierCoverage: Coverage?
         package var waitingWattHours: UInt64?
         package var facilities: [FacilityTie]?
         package var approvalEndedByEntry: LogIndex?

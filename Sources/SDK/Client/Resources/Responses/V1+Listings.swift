@@ -7,6 +7,7 @@ extension V1 {
         package let page: LogIndex?
         package let offer: LogIndex?
         package let seller: AccountID
+        package var clients: [AccountID]?
         package let name: String?
         package let goals: [Int]
         package let peopleServed: UInt64
@@ -48,5 +49,10 @@ extension V1 {
     package struct Delivery: Response {
         package let month: CivilMonth
         package let wattHours: UInt64
+
+        package init(month: CivilMonth, wattHours: UInt64) {
+            self.month = month
+            self.wattHours = wattHours
+        }
     }
 }

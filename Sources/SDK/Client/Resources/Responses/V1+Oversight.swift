@@ -7,6 +7,7 @@ extension V1 {
         package let reviewer: AccountID
         package let document: LogIndex
         package let time: Timestamp
+        package var productLine: Bool?
     }
 
     /// The readings of a device that its approval covers.
@@ -14,6 +15,7 @@ extension V1 {
         package let firstDay: Timestamp
         package let capacityWatts: UInt64
         package let meterChecked: Timestamp?
+        package var until: Timestamp?
     }
 
     /// The suspension of an account or a device.
@@ -43,6 +45,14 @@ extension V1 {
         package let revoke: Bool
         package let firstDay: Timestamp?
         package let checkedMeters: Bool?
+        package var seenBefore: LogIndex?
+    }
+
+    /// A new sponsor's consent, or the client's change.
+    package struct ChangeSponsor: Response {
+        package let client: AccountID?
+        package let former: AccountID?
+        package let sponsor: AccountID?
     }
 
     /// Suspends a device, or reinstates it if there is no reason.

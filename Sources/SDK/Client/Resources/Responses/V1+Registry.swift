@@ -9,6 +9,7 @@ extension V1 {
         package let notTraded: Bool?
         package let time: Timestamp?
         package let tradeAccount: String?
+        package var creditAddsUp: Bool?
     }
 
     /// The statements that one entry changes.
@@ -16,6 +17,7 @@ extension V1 {
         package let ownAttributes: Bool?
         package let notTraded: Bool?
         package let tradeAccount: String?
+        package var creditAddsUp: Bool?
     }
 
     /// The facility of a device from a time on.
@@ -43,6 +45,7 @@ extension V1.Account {
         var value: ProtoDeclarationValue = .init()
         value.ownAttributes = ProtoAnswer(declaration?.ownAttributes)
         value.notTraded = ProtoAnswer(declaration?.notTraded)
+        value.creditAddsUp = ProtoAnswer(declaration?.creditAddsUp)
         value.time = declaration?.time?.rawValue ?? 0
         value.tradeAccount = declaration?.tradeAccount ?? ""
         return value

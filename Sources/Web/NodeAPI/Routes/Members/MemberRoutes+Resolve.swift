@@ -14,6 +14,8 @@ extension MemberRoutes {
         "country": { .string($0.value.details.country) },
         "capacityWatts": { .unsigned($0.value.details.capacityWatts) },
         "longitudeHundredths": { .integer(Int64($0.value.details.longitudeE2)) },
+        "latitudeHundredths": { .integer(Int64($0.value.details.latitudeE2)) },
+        "source": { .integer(Int64($0.value.details.source.rawValue)) },
         "commissioned": { .unsigned($0.value.details.commissioned) },
         "registered": { .unsigned($0.value.registered) },
         "effective": { .unsigned($0.effective.rawValue) },

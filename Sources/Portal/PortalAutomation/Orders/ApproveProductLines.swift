@@ -1,0 +1,98 @@
+import Client
+import Ledger
+import Localization
+import PortalCore
+import Primitives
+import Synchronization
+import Wire
+import Workflows
+
+/// Signs the approvals that reviewers' standing approvals call for.
+final class ApproveProductLines: Routine {
+    /// What a standing approval has dealt with.
+    private struct Progress {
+        let logSize: UInt64
+        /// The latest entry of each action that concerns it.
+        let entries: [LogIndex?]
+    }
+
+    let schedule: Schedule = .init(
+        "order", step: "standing approvals", every: .seconds(3), atOnce: 2,
+        timeLimit: .seconds(3_600))
+    private let context: PortalContext
+    private let progress: Mutex<[Int64: Progress]> = .init([:])
+
+    init(_ context: PortalContext) { self.context = context }
+
+    func due(at now: Timestamp) async throws -> [Int64] {
+        let orders: [StandingOrder] = try await context.store.standingApprovals().filter {
+            $0.result == nil
+        }
+        guard !orders.isEmpty else { return [] }
+        let logSize: UInt64 = try await context.client.get(.status).logSize
+        return orders.filter { order in progress.withLock { $0[order.id]?.logSize } != logSize }
+            .map(\.id)
+    }
+
+    func run(_ id: Int64, at now: Timestamp) async throws {
+        guard let order = try await context.store.standingApprovals().first(where: { $0.id == id }),
+            order.result == nil, let line = order.terms.productLine
+        else { return }
+        let logSize: UInt64 = try await context.client.get(.status).logSize
+        let entries: [LogIndex?] = try await latestEntries(
+            about: line.owner, reviewer: order.account)
+        // Its key may not be final yet.
+        if progress.withLock({ $0[id]?.entries }) != entries || line.until <= now,
+            try await context.client.find(.key(order.publicKey)) != nil
+        {
+            do {
+                try await approve(line, order)
+            } catch ClientFailure.refused(let reason) where reason.code != .documentStale {
+                try await stop(order, line, because: reason.phrase)
+            } catch let error as UnreadableDocument where error.status != .unavailable {
+                try await stop(order, line, because: error.phrase)
+            }
+        }
+        progress.withLock { $0[id] = Progress(logSize: logSize, entries: entries) }
+    }
+
+    private func stop(_ order: StandingOrder, _ line: ProductLine, because reason: Phrase)
+        async throws
+    {
+        let delegates: [AccountID] = try await context.client.get(.account(line.owner)).delegates
+        try await context.store.stop(
+            order, on: LogIndex(line.papers), because: reason,
+            notifying: Set(delegates + [order.account, line.owner]))
+    }
+
+    private func latestEntries(about owner: AccountID, reviewer: AccountID) async throws
+        -> [LogIndex?]
+    {
+        let own: [ActionName] = [
+            .registerDevices, .updateDevice, .reviewDocument, .suspendDevice, .suspendAccount,
+            .recall,
+        ]
+        var entries: [LogIndex?] = []
+        for (party, action) in own.map({ (owner, $0) }) + [
+            (nil, .inspect), (reviewer, .changeKeys),
+        ] as [(AccountID?, ActionName)] {
+            entries.append(
+                try await context.client.first(.transactions(account: party, action: action))?.entry
+            )
+        }
+        return entries
+    }
+
+    private func approve(_ line: ProductLine, _ order: StandingOrder) async throws {
+        guard let key = context.keys.open(order.seed, at: StandingOrder.place(order.publicKey))
+        else {
+            throw ClientFailure.refused(
+                Phrase("The order’s key is no longer available. Create the order again."))
+        }
+        let business: Business = .init(
+            context.signer(order.account, key), channel: .web, preparePhoto: PhotoEncoder.prepare)
+        try await context.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes)) {
+            try await business.approveNewDevices(of: line)
+        }
+    }
+}

@@ -1,0 +1,169 @@
+import Client
+import Foundation
+import GRDB
+import Intake
+import Ledger
+import Localization
+package import PortalCore
+package import Primitives
+
+/// Records the payments of files and tokens when their days are over. Only time without a reading
+/// is recorded, so repeating it after a kill or a restore changes nothing.
+package struct RecordPayments: Routine {
+    private static let batchSize: Int = LedgerLimits.readsPerTransaction
+
+    // One key may sign for many owners, and each transaction needs the next nonce.
+    package let schedule: Schedule = .init(
+        "portal", step: "kept payments", every: .seconds(2), atOnce: 1,
+        timeLimit: .seconds(6 * 3_600))
+    private let context: PortalContext
+
+    package init(_ context: PortalContext) { self.context = context }
+
+    private static func place(_ owner: AccountID) -> Seal.Place {
+        Seal.Place(table: "payment_sender", id: "\(owner)")
+    }
+
+    /// Stores an upload's payments with its key. Its job ends only afterwards, so a kill loses
+    /// none.
+    func keep(_ payers: [PaymentImport.Payer], of sender: AccountID, key: SigningKey) async throws {
+        let now: Timestamp = context.clock.now
+        for owner in Set(payers.map(\.device.owner)) {
+            let seed: Data = .init(context.keys.seal(key, at: Self.place(owner)))
+            try await context.store.write(
+                "INSERT OR REPLACE INTO payment_sender VALUES (\(owner), \(sender), \(seed), 0)")
+        }
+        for batch in payers.batched(upTo: Self.batchSize) {
+            try await context.store.queue.write { db in
+                var books: [DeviceID: PaymentBook] = try PaymentBook.load(
+                    batch.map(\.device.id), db)
+                for payer in batch {
+                    var book: PaymentBook = books[payer.device.id, default: .init()]
+                    book.history.add(payer.payments)
+                    book.handled.formUnion(payer.handled)
+                    try book.save(for: payer.device, addsUp: payer.addsUp, at: now, retry: now, db)
+                    books[payer.device.id] = book
+                }
+            }
+        }
+    }
+
+    /// Waits for a sender's uploads, which may be about to record the same days.
+    package func due(at now: Timestamp) async throws -> [AccountID] {
+        try await context.store.read(
+            """
+            SELECT owner FROM payment_sender AS sender WHERE retry <= \(now.rawValue)
+            AND EXISTS (SELECT 1 FROM payer WHERE owner = sender.owner AND due <= \(now.rawValue))
+            AND NOT EXISTS (SELECT 1 FROM job WHERE account = sender.account AND state = 1)
+            """
+        ) { $0.account("owner") }
+    }
+
+    package func run(_ owner: AccountID, at now: Timestamp) async throws {
+        let senders: [(account: AccountID, seed: [UInt8])] = try await context.store.read(
+            "SELECT * FROM payment_sender WHERE owner = \(owner)"
+        ) { ($0.account("account"), $0.bytes("seed")) }
+        guard let sender = senders.first else { return }
+        var problem: Phrase?
+        var retry: UInt64 = 0
+        do {
+            guard let key = context.keys.open(sender.seed, at: Self.place(owner)) else {
+                throw ClientFailure.refused(Phrase("The key of this job is no longer available."))
+            }
+            while case let devices = try await dueDevices(of: owner, at: now), !devices.isEmpty {
+                if let refusal = try await record(devices, of: owner, key, at: now) {
+                    problem = refusal
+                }
+            }
+        } catch ClientFailure.refused(let reason) {
+            let hasNoAccess: Bool = [.notAuthorised, .keyRemoved].contains(reason.code)
+            problem =
+                hasNoAccess
+                ? Phrase("Their sender has lost its access. Send any payment again.")
+                : reason.phrase
+            retry = now.rawValue + Timestamp.secondsPerDay
+        }
+        guard let problem else { return }
+        let week: UInt64 = now.rawValue / (7 * Timestamp.secondsPerDay)
+        try await context.store.write(
+            """
+            UPDATE payment_sender SET retry = \(retry)
+            WHERE owner = \(owner) AND seed = \(Data(sender.seed))
+            """,
+            notifying: Set([owner, sender.account]).map {
+                Notice(
+                    kind: .paymentsRefused, account: $0, source: "payments \(owner) \(week)",
+                    time: now, name: problem)
+            })
+    }
+
+    private func dueDevices(of owner: AccountID, at now: Timestamp) async throws -> [DeviceWindow
+        .Device]
+    {
+        try await context.store.read(
+            """
+            SELECT device, name_hash FROM payer
+            WHERE owner = \(owner) AND due <= \(now.rawValue) LIMIT \(Self.batchSize)
+            """
+        ) { row in
+            Digest(hex: row[1] as String).map {
+                .init(DeviceID(row[0] as UInt64), owner: owner, nameHash: $0)
+            }
+        }
+    }
+
+    /// - Returns: the reason for one of the refused periods, which are tried again a day later.
+    private func record(
+        _ devices: [DeviceWindow.Device], of owner: AccountID, _ key: SigningKey, at now: Timestamp
+    ) async throws -> Phrase? {
+        let addsUp: Bool = try await !context.client.addingCredit(among: [owner]).isEmpty
+        let new: [DeviceID: [Range<Timestamp>]] = try await context.store.queue.read {
+            try PaymentBook.load(devices.map(\.id), $0).mapValues {
+                $0.time(addsUp: addsUp, at: now).new
+            }
+        }
+        let windows: [DeviceWindow] = try await context.client.derivedWindows(
+            in: devices.flatMap { device in
+                new[device.id, default: []].map {
+                    DeviceWindow(device, start: $0.lowerBound, end: $0.upperBound, wattHours: 0)
+                }
+            })
+        var done: [DeviceID: RangeSet<Timestamp>] = new.mapValues { RangeSet($0) }
+        var problem: Phrase?
+        for batch in windows.batched(upTo: Self.batchSize) {
+            let result: WindowImport = try await .init(
+                batch, replaces: false, isDerived: true,
+                Signer(client: context.client, account: owner, keys: [key], path: ""))
+            try await context.issueOnRelease(
+                result.entriesUnderReview.sorted(), of: owner, with: key)
+            for (window, refusal) in result.refused {
+                done[window.device.id]?.remove(contentsOf: window.start..<window.end)
+                problem = Phrase(sentences: [
+                    Phrase("Refused: {devices}.", ["devices": "\(window.device.id)"]),
+                    refusal.phrase,
+                ])
+            }
+        }
+        try await save(done, of: devices, planned: new, addsUp: addsUp, at: now)
+        return problem
+    }
+
+    /// Reads the books again, since an upload may have added to them.
+    private func save(
+        _ done: [DeviceID: RangeSet<Timestamp>], of devices: [DeviceWindow.Device],
+        planned: [DeviceID: [Range<Timestamp>]], addsUp: Bool, at now: Timestamp
+    ) async throws {
+        try await context.store.queue.write { db in
+            let books: [DeviceID: PaymentBook] = try PaymentBook.load(devices.map(\.id), db)
+            for device in devices {
+                guard var book = books[device.id], let time = done[device.id] else { continue }
+                book.handled.formUnion(time)
+                let pause: UInt64 =
+                    time == RangeSet(planned[device.id, default: []]) ? 1 : Timestamp.secondsPerDay
+                try book.save(
+                    for: device, addsUp: addsUp, at: now, retry: Timestamp(now.rawValue + pause), db
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package import Intake
+package import Localization
+package import Primitives
+
+/// The account that commands, jobs, dry runs and the payments inbox give of their rows.
+package struct ImportResult: Codable, Equatable, Sendable {
+    package var recorded: Int = 0
+    package var known: Int = 0
+    /// Payments that the portal records later.
+    package var kept: Int = 0
+    package var refused: Int = 0
+    /// Rows without a value, totals, failed payments, and running ones that nobody keeps.
+    package var ignored: Int = 0
+    /// Rows beyond the limits of a dry run.
+    package var unchecked: Int = 0
+
+    /// Includes the declared energy.
+    package var issuedWattHours: UInt64 = 0
+    package var declaredWattHours: UInt64 = 0
+    package var waitingWattHours: UInt64 = 0
+    /// Deferred, or pending a review or attestation.
+    package var heldWattHours: UInt64 = 0
+    /// Recorded readings that were replaced.
+    package var withdrawn: Int = 0
+    /// Energy of other readings that went with them.
+    package var lostWattHours: UInt64 = 0
+    package var assumedRows: Int = 0
+    package var uncountedDays: UInt64 = 0
+    /// Their readings cover time whose payment was reversed or changed.
+    package var overstatedDevices: [String] = []
+    package var ignoredFields: [String] = []
+    package var notes: [Phrase] = []
+
+    package init() {}
+
+    package var members: [String: CanonicalJSON] {
+        let counts: [String: Int] = [
+            "rows": recorded + known + kept + refused + ignored + unchecked, "recorded": recorded,
+            "known": known, "kept": kept, "refused": refused, "ignored": ignored,
+            "unchecked": unchecked, "withdrawn": withdrawn, "assumedRows": assumedRows,
+        ]
+        let amounts: [String: UInt64] = [
+            "issuedWattHours": issuedWattHours, "declaredWattHours": declaredWattHours,
+            "waitingWattHours": waitingWattHours, "heldWattHours": heldWattHours,
+            "lostWattHours": lostWattHours, "uncountedDays": uncountedDays,
+        ]
+        var members: [String: CanonicalJSON] = counts.mapValues { .integer(Int64($0)) }
+        for (name, amount) in amounts { members[name] = .unsigned(amount) }
+        members["ignoredFields"] = .array(ignoredFields.map { .string($0) })
+        members["overstatedDevices"] = .array(overstatedDevices.map { .string($0) })
+        members["notes"] = .array(notes.map { .string($0.description) })
+        return members
+    }
+
+    package mutating func expect(_ issuance: ExpectedIssuance) {
+        issuedWattHours += issuance.wattHours
+        declaredWattHours += issuance.declaredWattHours ?? 0
+        waitingWattHours += issuance.waitingWattHours ?? 0
+        heldWattHours += issuance.heldWattHours
+    }
+}
+
+extension ImportResult {
+    package init(_ totals: ReadTotals, of file: ReadFile, _ source: RecordedReads) {
+        recorded = totals.accepted
+        known = totals.known
+        refused = totals.refused
+        declaredWattHours = totals.declaredWattHours
+        waitingWattHours = totals.waitingWattHours
+        heldWattHours = totals.heldWattHours
+        issuedWattHours = totals.wattHours - min(totals.wattHours, waitingWattHours + heldWattHours)
+        withdrawn = totals.withdrawn
+        lostWattHours = totals.lostWattHours
+        describe(file, source)
+    }
+
+    package init(_ forecast: ReadForecast) {
+        recorded = forecast.counts.filter(\.key.isNew).values.reduce(0, +)
+        known = forecast.counts[.known, default: 0] + forecast.counts[.duplicate, default: 0]
+        refused = forecast.counts[.refused, default: 0]
+        unchecked = forecast.counts[.unchecked, default: 0]
+        withdrawn = forecast.corrections.count
+        describe(forecast.file, forecast.recorded)
+    }
+
+    private mutating func describe(_ file: ReadFile, _ source: RecordedReads) {
+        ignoredFields = file.ignoredColumns
+        guard let payments = source.paymentImport else {
+            ignored =
+                file.blankRows + file.skippedRows
+                + max(0, file.rowCount - recorded - known - refused - unchecked)
+            return
+        }
+        kept = payments.isKept ? file.blankRows : 0
+        ignored = file.skippedRows + file.blankRows - kept
+        // A payment can fill several gaps, and is still one row.
+        let rest: Int = max(
+            0, file.paymentRows - file.failedRows - file.blankRows - known - unchecked)
+        refused = min(refused, rest)
+        recorded = rest - refused
+        assumedRows = file.assumedRows
+        uncountedDays = file.overlapDays
+        overstatedDevices = payments.overstated.map(\.description)
+        notes = Self.notes(on: file, payments)
+    }
+
+    private static func notes(on file: ReadFile, _ payments: PaymentImport) -> [Phrase] {
+        let running: Phrase =
+            payments.isKept
+            ? Phrase(
+                "Payments that the portal keeps, and records when their days are over: {rows}.",
+                ["rows": file.blankRows])
+            : Phrase(
+                "Payments to send again when their period has ended: {rows}.",
+                ["rows": file.blankRows])
+        let devices: PhraseValue = .abridged(payments.overstated.map(\.description))
+        let remarks: [(count: Int, text: Phrase)] = [
+            (
+                file.failedRows,
+                Phrase(
+                    "Failed or reversed payments that are left out: {rows}.",
+                    ["rows": file.failedRows])
+            ),
+            (
+                Int(clamping: file.overlapDays),
+                Phrase(
+                    "Paid days that do not count because the next payment came early: {days}.",
+                    ["days": file.overlapDays])
+            ),
+            (
+                file.assumedRows,
+                Phrase(
+                    "Payments that name no period and count for {days} days: {rows}.",
+                    ["days": PaymentFile.usualDays, "rows": file.assumedRows])
+            ),
+            (file.blankRows, running),
+            (
+                payments.overstated.count,
+                Phrase(
+                    "Withdraw or replace the readings whose payment was taken back: {devices}.",
+                    ["devices": devices])
+            ),
+        ]
+        return remarks.filter { $0.count > 0 }.map(\.text)
+    }
+}

@@ -1,0 +1,244 @@
+package import Intake
+import Ledger
+import LedgerSchema
+import Localization
+package import Primitives
+import Wire
+
+/// Turns a file's payments into the readings that the ledger still lacks.
+package struct PaymentImport: Sendable {
+    /// Returns the payments that a portal already has.
+    package typealias Earlier = @Sendable ([DeviceID]) async throws -> [DeviceID: PaymentHistory]
+
+    /// The file's payments for one device, which a portal keeps.
+    package struct Payer: Sendable {
+        package let device: DeviceWindow.Device
+        package let addsUp: Bool
+        package fileprivate(set) var payments: [PaymentHistory.Payment]
+        /// The time that the import itself records, or reports as refused.
+        package fileprivate(set) var handled: RangeSet<Timestamp> = .init()
+    }
+
+    private typealias Reading = (period: Range<Timestamp>, energy: WattHours)
+
+    private struct Device {
+        let facts: ResolvedDevice
+        let rows: [PaymentFile.Payment]
+        var payer: Payer
+        /// By the time of their payment.
+        let periods: [Timestamp: Range<Timestamp>]
+        let earlier: Set<Timestamp>
+        /// The time that was paid before this file, and no longer is.
+        let unpaid: RangeSet<Timestamp>
+        let paid: RangeSet<Timestamp>
+        let old: PaymentHistory
+
+        init(
+            _ facts: ResolvedDevice, _ rows: [PaymentFile.Payment], after old: PaymentHistory,
+            addsUp: Bool
+        ) {
+            self.facts = facts
+            self.rows = rows
+            self.old = old
+            let hash: Digest = DeviceNaming.hash(of: rows[0].device, owner: facts.owner)
+            payer = Payer(
+                device: .init(facts.id, owner: facts.owner, nameHash: hash), addsUp: addsUp,
+                payments: rows.map(\.entry))
+            var history: PaymentHistory = old
+            history.add(payer.payments)
+            earlier = Set((old.sent + old.inbox).map(\.paid))
+            periods = Dictionary(
+                uniqueKeysWithValues: PaidTime.periods(of: history.days, addsUp: addsUp))
+            paid = RangeSet(periods.values)
+            // Most files only add payments. An early one cuts another short, which is no mistake.
+            let isChanged: Bool =
+                !history.sent.starts(with: old.sent) || rows.contains { $0.days == 0 }
+            let reversed: [Range<Timestamp>] = rows.filter { $0.days == 0 }.map {
+                $0.start..<Timestamp($0.start.rawValue + 1)
+            }
+            unpaid =
+                isChanged
+                ? RangeSet(PaidTime.periods(of: old.days, addsUp: addsUp).map(\.period) + reversed)
+                    .subtracting(paid) : .init()
+        }
+
+        /// The rows that give a known id another time.
+        var moved: [PaymentFile.Payment] {
+            rows.filter { row in
+                row.days > 0 && row.entry.id > 0
+                    && old.sent.contains { $0.id == row.entry.id && $0.paid != row.start }
+            }
+        }
+
+        var span: DevicePeriod {
+            let own: [Timestamp] = rows.flatMap {
+                [$0.start, periods[$0.start]?.upperBound ?? $0.start]
+            }
+            let times: [Timestamp] =
+                (own + unpaid.ranges.flatMap { [$0.lowerBound, $0.upperBound] }).sorted()
+            return DevicePeriod(facts.id, from: times[0], to: times[times.count - 1])
+        }
+    }
+
+    private(set) var file: PaymentFile
+    package private(set) var payers: [Payer] = []
+    /// The devices with readings whose payment was reversed or changed.
+    private(set) var overstated: [DeviceID] = []
+    private var rule: PaymentEnergy
+    private let client: NodeClient
+    let isKept: Bool
+
+    init(_ file: PaymentFile, _ recorded: inout RecordedReads) async throws {
+        self.file = file
+        client = recorded.client
+        isKept = recorded.earlierPayments != nil
+        rule = try await PaymentEnergy(client)
+        // Reversals come first, so that a payment of the same time and without an id stands.
+        let byDevice: [[PaymentFile.Payment]] = Dictionary(
+            grouping: file.reversals + file.payments, by: \.device
+        ).values.sorted { $0[0].line < $1[0].line }
+        for batch in byDevice.batched(upTo: DevicePeriod.requestLimit) {
+            recorded.forgetDevices()
+            let devices: [Device] = try await devices(of: batch, &recorded)
+            let reads: [DeviceID: [RecordedReads.Read]] = try await recorded.reads(
+                touching: devices.map(\.span))
+            for device in devices {
+                try await derive(
+                    device,
+                    reads[device.facts.id, default: []].map {
+                        ($0.row.start..<$0.row.end, $0.row.energy)
+                    }.sorted { $0.period.lowerBound < $1.period.lowerBound })
+            }
+        }
+    }
+
+    private mutating func devices(
+        of batch: [[PaymentFile.Payment]], _ recorded: inout RecordedReads
+    ) async throws -> [Device] {
+        try await recorded.resolve(batch.map { $0[0].device })
+        var known: [(facts: ResolvedDevice, rows: [PaymentFile.Payment])] = []
+        let horizon: UInt64 = client.clock.seconds + PaymentFile.usualDays * Timestamp.secondsPerDay
+        for var rows in batch {
+            for row in rows where row.days > 0 && row.start.rawValue > horizon {
+                file.refuse(row, Phrase("The payment’s time is over a month ahead."))
+            }
+            rows.removeAll { $0.start.rawValue > horizon }
+            guard !rows.isEmpty else { continue }
+            if let facts = try await recorded.device(rows[0].device) {
+                known.append((facts, rows))
+            } else {
+                // The importer refuses them as it does any row of an unknown device.
+                for row in rows where row.days > 0 {
+                    file.derive([(row.start..<row.end, .zero)], from: row)
+                }
+            }
+        }
+        let adding: Set<AccountID> = try await client.addingCredit(
+            among: Set(known.map(\.facts.owner)))
+        let histories: [DeviceID: PaymentHistory] =
+            try await recorded.earlierPayments?(known.map(\.facts.id)) ?? [:]
+        return known.map {
+            Device(
+                $0, $1, after: histories[$0.id, default: .init()], addsUp: adding.contains($0.owner)
+            )
+        }
+    }
+
+    private mutating func derive(_ device: Device, _ recorded: [Reading]) async throws {
+        if recorded.contains(where: { !device.unpaid.isDisjoint(RangeSet($0.period)) }) {
+            // Recording the new time as well would count the payment twice.
+            let moved: [PaymentFile.Payment] = device.moved
+            for row in moved {
+                file.refuse(
+                    row,
+                    Phrase(
+                        "This payment is recorded for another time. Withdraw that reading first."))
+            }
+            let rest: [PaymentFile.Payment] = device.rows.filter { row in
+                !moved.contains { $0.line == row.line }
+            }
+            if rest.isEmpty { return }
+            guard moved.isEmpty else {
+                return try await derive(
+                    Device(device.facts, rest, after: device.old, addsUp: device.payer.addsUp),
+                    recorded)
+            }
+            overstated.append(device.facts.id)
+        }
+        let starts: Set<Timestamp> = .init(
+            device.rows.map(\.start).filter { device.periods[$0] != nil })
+        // A payment that has become shorter is a correction, which only a replacement makes.
+        let valid: [Reading] = recorded.filter {
+            !starts.contains($0.period.lowerBound) || RangeSet($0.period).isSubset(of: device.paid)
+        }
+        var payer: Payer = device.payer
+        var previous: (start: Timestamp, readings: [Reading])?
+        for row in device.rows where row.days > 0 {
+            guard let period = device.periods[row.start] else {
+                file.skipPayment()
+                continue
+            }
+            guard
+                let details = try await rule.details(
+                    of: device.facts, at: period.lowerBound, client)
+            else {
+                file.refuse(
+                    row,
+                    Phrase(
+                        "{device} measures what it generates: send its readings instead",
+                        ["device": device.facts.id.description]))
+                payer.payments.removeAll { $0 == row.entry }
+                continue
+            }
+            if let previous, previous.start == row.start {
+                file.derive(Array(previous.readings.prefix(1)), from: row)
+                continue
+            }
+            let near: [Reading] = valid.filter { $0.period.overlaps(period) }
+            let own: Range<Timestamp> = counted(period, of: row, device, near)
+            let isOver: Bool = own.upperBound <= client.clock.now
+            if isOver { payer.handled.insert(contentsOf: own) }
+            let new: [Reading] = isOver ? readings(in: own, of: row, device, near, details) : []
+            file.derive(new, from: row)
+            previous = (row.start, new)
+        }
+        if isKept, !payer.payments.isEmpty { payers.append(payer) }
+    }
+
+    /// Readings also show payments that neither this file nor the portal has.
+    private mutating func counted(
+        _ period: Range<Timestamp>, of row: PaymentFile.Payment, _ device: Device, _ near: [Reading]
+    ) -> Range<Timestamp> {
+        guard !device.payer.addsUp else {
+            for other in near where !device.paid.contains(other.period.lowerBound) {
+                file.overlapSeconds +=
+                    min(other.period.upperBound, period.upperBound).rawValue
+                    - period.lowerBound.rawValue
+            }
+            return period
+        }
+        var end: Timestamp = period.upperBound
+
+        if !device.earlier.contains(row.start),
+            let next = near.map(\.period.lowerBound).first(where: { $0 > row.start })
+        {
+            end = next
+        }
+        if row.namesDays, row.end > end { file.overlapSeconds += row.end.rawValue - end.rawValue }
+        return row.start..<end
+    }
+
+    private func readings(
+        in period: Range<Timestamp>, of row: PaymentFile.Payment, _ device: Device,
+        _ near: [Reading], _ details: ProtoDeviceDetails
+    ) -> [Reading] {
+        guard let first = near.first else { return [(period, rule.energy(period, details))] }
+        let free: [Range<Timestamp>] = RangeSet(period).subtracting(RangeSet(near.map(\.period)))
+            .ranges.filter { $0.upperBound > device.facts.commissioned }
+        // Time that is all recorded is known, unless the new days now follow those of later
+        // payments.
+        let isCarried: Bool =
+            device.payer.addsUp && !device.earlier.isEmpty && !device.earlier.contains(row.start)
+        return free.isEmpty && !isCarried ? [first] : free.map { ($0, rule.energy($0, details)) }
+    }
+}

@@ -1,0 +1,51 @@
+import Client
+import Ledger
+import LedgerSchema
+import Localization
+import Primitives
+import Wire
+
+/// A client's change of sponsor.
+extension Business {
+    func changeSponsor(_ input: inout RequestReader) async throws -> Outcome {
+        var action: ProtoChangeSponsor = .init()
+        if let name = input.text(.client) {
+            guard input.text(.to) == nil else {
+                throw InvalidRequest([.to: Phrase("Name either a client or a new sponsor.")])
+            }
+            action.client = try await client.account(called: name).rawValue
+            return Outcome(
+                number: try await submit(.changeSponsor(action)),
+                message: Phrase("The client can change to you within 30 days."))
+        }
+        action.sponsor = try await newSponsor(&input).rawValue
+        action.former = try await client.get(.account(account)).sponsor?.rawValue ?? 0
+        guard action.sponsor != action.former else {
+            return Outcome(number: LogIndex(0), message: Phrase("Nothing has changed."))
+        }
+        do {
+            return Outcome(
+                number: try await submit(.changeSponsor(action)),
+                message: Phrase(
+                    "Your sponsor is changed. Delegate to the new one if it is to act for you."))
+        } catch ClientFailure.refused(let reason) where reason.code == .consentInvalid {
+            throw InvalidRequest([
+                .to: Phrase("Ask the new sponsor to agree first. Its consent lasts 30 days.")
+            ])
+        }
+    }
+
+    func consequences(ofLeaving input: inout RequestReader) async throws -> Phrase? {
+        guard input.text(.client) == nil else { return nil }
+        let sponsor: V1.Account = try await client.get(.account(newSponsor(&input)))
+        return Phrase(
+            "{name} can then suspend your devices. Your present sponsor loses its access.",
+            ["name": PhraseValue.user(sponsor.name)])
+    }
+
+    private func newSponsor(_ input: inout RequestReader) async throws -> AccountID {
+        let name: String = input.words(.to, isRequired: true)
+        try input.invalid.check()
+        return try await client.account(called: name)
+    }
+}

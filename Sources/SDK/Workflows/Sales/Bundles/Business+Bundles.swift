@@ -1,0 +1,147 @@
+import Client
+import Ledger
+import LedgerSchema
+import Localization
+import Primitives
+import Wire
+
+/// An aggregator's sales across the clients that have delegated trading to it.
+///
+/// Issued D-RECs pass through the aggregator's account into the one ordinary escrow. Their pool
+/// still names their producer.
+extension Business {
+    func signer(for other: AccountID) -> Signer {
+        other == account
+            ? signer : Signer(client: client, account: other, keys: signer.keys, path: signer.path)
+    }
+
+    func requireSellable(_ devices: DeviceRanges) async throws {
+        var owners: [AccountID: DeviceRanges] = try await client.survey.byOwner(devices)
+        let others: DeviceRanges = devices.removing(
+            owners.removeValue(forKey: account) ?? DeviceRanges(kept: []))
+        guard others.count > 0 else { return }
+        guard try await isAggregator, try await client.hasRules10() else {
+            return try await requireOwn(others)
+        }
+        let rest: DeviceRanges = try await client.clients(TotalsQuery(account)).filter {
+            $0.roles.contains(.trading)
+        }.compactMap { owners[$0.account.id] }.reduce(others) { $0.removing($1) }
+        guard rest.count > 0 else { return }
+        throw ClientFailure.refused(
+            Phrase(
+                "The owners of these devices have not let you sell: {devices}.",
+                ["devices": rest.text]))
+    }
+
+    /// The buyer writes the terms, and the clients' shares must not depend on its program.
+    func requireMarkedBundles(in terms: SaleTerms) async throws {
+        guard !terms.hasIRECs, try await isAggregator else { return }
+        for line in terms.lines where !line.isBundle {
+            var devices: DeviceRanges?
+            if let page = line.page { devices = try await devicesOfPage(page) }
+            if let requested = line.devices { devices = devices?.intersection(requested) }
+            let owners: [AccountID: DeviceRanges] = try await client.survey.byOwner(
+                devices ?? DeviceRanges(kept: []))
+            guard owners.keys.contains(where: { $0 != account }) else { continue }
+            throw ClientFailure.refused(
+                Phrase(
+                    "The request does not fit your clients’ devices. Ask the buyer for a new one."))
+        }
+    }
+
+    var isAggregator: Bool {
+        get async throws { try await client.get(.account(account)).kind.maySponsor }
+    }
+
+    func byProducer(_ ranges: [DRECRange]) async throws -> [AccountID: [DRECRange]] {
+        let pools: [PoolID: V1.Project] = try await client.projects(ranges.map(\.series.project))
+        return Dictionary(grouping: ranges) { pools[$0.series.project]?.owner ?? account }
+    }
+
+    /// Draws on each producer in proportion to its stock.
+    func choose(_ kilowattHours: UInt64, acrossProducersOf supply: [DRECRange], pieces: Int)
+        async throws -> [DRECRange]
+    {
+        let stocks: [[DRECRange]] = try await byProducer(supply).sorted { $0.key < $1.key }.map(
+            \.value)
+        let shares: [UInt64] = ProportionalShares.divide(
+            kilowattHours, among: stocks.map { .init(replaced: 0, owed: $0.kilowattHours) })
+        return zip(stocks, shares).flatMap {
+            CertificateChoice($1, from: $0, for: .transfer, pieces: max(1, pieces / stocks.count))
+                .ranges
+        }
+    }
+
+    /// The Wh of each producer in each line; empty if the account sells only for itself.
+    func producers(of lines: [[DRECRange]], in terms: SaleTerms) async throws -> [[AccountID:
+        UInt64]]
+    {
+        guard terms.lines.contains(where: \.isBundle) else { return [] }
+        var found: [[AccountID: UInt64]] = []
+        for (line, ranges) in zip(terms.lines, lines) {
+            let parts: [AccountID: [DRECRange]] =
+                line.isBundle ? try await byProducer(ranges) : [account: ranges]
+            found.append(parts.mapValues { $0.kilowattHours * WattHours.perDREC })
+        }
+        return found
+    }
+
+    /// Takes over what the clients still hold, and opens the escrow. A refusal undoes the first
+    /// step.
+    func open(_ sale: ProtoOpenSale, gathering ranges: [DRECRange]) async throws -> LogIndex {
+        guard !ranges.isEmpty else { return try await submit(.openSale(sale)) }
+        do {
+            for (holder, lots) in Dictionary(
+                grouping: try await client.lots(in: ranges), by: \.lot.owner)
+            where holder != account {
+                try await transfer(lots.map(\.part), from: holder, to: account)
+            }
+            return try await submit(.openSale(sale))
+        } catch let failure as ClientFailure where failure.isRefusal {
+            try await giveBack(ranges)
+            throw failure
+        }
+    }
+
+    private func transfer(_ ranges: [DRECRange], from holder: AccountID, to recipient: AccountID)
+        async throws
+    {
+        for batch in ranges.sorted().batched(upTo: LedgerLimits.rangesPerAction) {
+            var trade: ProtoTrade = .init()
+            trade.to = recipient.rawValue
+            trade.ranges = batch.merged.map { ProtoRange($0) }
+            _ = try await signer(for: holder).submit(.trade(trade), channel: channel)
+        }
+    }
+
+    /// The clients' D-RECs of a cancelled sale that its seller still holds.
+    func unreturned(of deal: Deal) async throws -> [AccountID: [DRECRange]] {
+        guard deal.stage == .cancelled, deal.seller == account, let terms = deal.terms,
+            terms.lines.contains(where: \.isBundle)
+        else { return [:] }
+        let all: [DRECRange] = try await ranges(of: deal)
+        return try await held(among: terms.bundled(deal.invoices.last?.serials(in: all) ?? [all]))
+    }
+
+    private func held(among ranges: [DRECRange]) async throws -> [AccountID: [DRECRange]] {
+        let own: [DRECRange] = try await client.lots(in: ranges).filter {
+            $0.lot.owner == account && $0.lot.status == .active
+        }.map(\.part).merged
+        let faults: [DRECRange] = try await client.standing(of: own).faults.map(\.range).merged
+        return try await byProducer(own.subtracting(faults)).filter { $0.key != account }
+    }
+
+    func giveBack(_ ranges: [DRECRange]) async throws {
+        for (producer, part) in try await held(among: ranges)
+        where try await client.get(.account(producer)).status == .active {
+            try await transfer(part, from: account, to: producer)
+        }
+    }
+}
+
+extension SaleTerms {
+    /// The D-RECs of the lines across clients.
+    func bundled(_ serials: [[DRECRange]]) -> [DRECRange] {
+        zip(lines, serials).filter(\.0.isBundle).flatMap(\.1).merged
+    }
+}

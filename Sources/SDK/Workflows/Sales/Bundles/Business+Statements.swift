@@ -1,0 +1,103 @@
+import Client
+import Ledger
+import LedgerSchema
+import Localization
+import Primitives
+import Wire
+
+/// The statements by which clients see their shares.
+extension Business {
+    /// Brings the clients up to date after a seller's step. After a kill, the sale offers that as a
+    /// step.
+    func accountingToClients(
+        after procedure: Procedure, _ text: RequestText, _ step: () async throws -> Outcome
+    ) async throws -> Outcome {
+        let steps: [Procedure] = [.accept, .invoice, .credit, .receipt, .refund, .deliver, .cancel]
+        guard steps.contains(procedure), let number = LogIndex(argument: text(.sale) ?? ""),
+            try await isAggregator
+        else { return try await step() }
+        let outcome: Outcome = try await step()
+        do {
+            try await updateClients(of: number)
+            return outcome
+        } catch let failure as ClientFailure {
+            // An error would make the seller repeat a step that is done.
+            let warning = Phrase(
+                "Your clients’ statements are not up to date: {reason}",
+                ["reason": failure.reason.phrase])
+            return Outcome(
+                number: outcome.number, message: Phrase(sentences: [outcome.message, warning]))
+        }
+    }
+
+    func share(_ input: inout RequestReader) async throws -> Outcome {
+        let deal: Deal = try await deal(&input, as: \.seller)
+        try await updateClients(of: deal.thread.number)
+        return Outcome(number: deal.thread.number, message: Phrase("Your clients are up to date."))
+    }
+
+    private func updateClients(of number: LogIndex) async throws {
+        // The initiative settles sales that it cannot read.
+        guard let deal = try? await deal(number), deal.seller == account, deal.thread.isComplete
+        else { return }
+        for statement in try await unsentStatements(of: deal) {
+            try await submit(upload(.share, statement.fields, to: [statement.producer]))
+        }
+        for ranges in try await unreturned(of: deal).values { try await giveBack(ranges) }
+    }
+
+    /// Whether statements are unsent, or cancelled D-RECs are not returned.
+    package func owesClients(in deal: Deal) async throws -> Bool {
+        if try await !unsentStatements(of: deal).isEmpty { return true }
+        return try await !unreturned(of: deal).isEmpty
+    }
+
+    private func unsentStatements(of deal: Deal) async throws -> [ShareStatement] {
+        var open: [AccountID: ShareStatement] = deal.statements.filter { $0.producer != account }
+            .reduce(into: [:]) { $0[$1.producer] = $1 }
+        var unseen: Set<AccountID> = .init(open.keys)
+        var cursor: String?
+        while !unseen.isEmpty {
+            let page = try await client.page(
+                .documents(author: account, kind: .share), after: cursor)
+            let later: [V1.DocumentHeader] = page.items.filter { $0.number > deal.thread.number }
+            let sent: [ShareStatement] = try await documents.open(
+                later.filter { !unseen.isDisjoint(with: $0.readers) }
+            ).compactMap(ShareStatement.init)
+            for latest in sent
+            where latest.sale == deal.thread.number && unseen.remove(latest.producer) != nil
+                && open[latest.producer] == latest
+            {
+                open[latest.producer] = nil
+            }
+            cursor = page.next
+            if cursor == nil || later.count < page.items.count { break }
+        }
+        return open.values.sorted { $0.producer < $1.producer }
+    }
+
+    /// The latest statement of each sale, and the number of those that cannot be fetched.
+    ///
+    /// Anybody can send a document, so one counts only from the seller of the sale that it names.
+    func receivedStatements() async throws -> (statements: [ShareStatement], missing: Int) {
+        let headers: [V1.DocumentHeader] =
+            try await client.allIfSupported(.documents(party: account, kind: .share)) ?? []
+        let opened: [OpenedDocument] = try await documents.open(
+            headers.filter { $0.readers == [account] })
+        let bySale: [LogIndex: [ShareStatement]] = .init(
+            grouping: opened.compactMap(ShareStatement.init), by: \.sale)
+        var found: [ShareStatement] = []
+        for batch in bySale.keys.sorted().batched(upTo: V1.pageLimit) {
+            for thread in try await client.all(.threads(Array(batch))) {
+                guard let request = thread.documents.first, request.kind == .request,
+                    var latest = bySale[request.number]?.first(where: {
+                        request.readers == [$0.seller]
+                    })
+                else { continue }
+                latest.follow(thread.sales.first)
+                found.append(latest)
+            }
+        }
+        return (found, opened.count { $0.status == .unavailable })
+    }
+}
