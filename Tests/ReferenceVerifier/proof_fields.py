@@ -23,7 +23,8 @@ MESSAGES = {
         54: ("replace_meter", "ReplaceMeter"), 55: ("commit_document", "CommitDocument"),
         56: ("review_document", "ReviewDocument"), 57: ("replace_takeover_key", "ReplaceTakeoverKey"),
         58: ("inspect", "Inspect"), 59: ("declare", "Declare"), 60: ("waive_allowance", "WaiveAllowance"),
-        70: ("submit_reads", "SubmitReads"), 71: ("submit_evidence", "SubmitEvidence"), 72: ("attest", "Attest"),
+        61: ("change_sponsor", "ChangeSponsor"), 70: ("submit_reads", "SubmitReads"),
+        71: ("submit_evidence", "SubmitEvidence"), 72: ("attest", "Attest"),
         73: ("revoke_attestation", "RevokeAttestation"), 74: ("issue", "Issue"),
         75: ("withdraw_reads", "WithdrawReads"), 90: ("mint", "Mint"), 91: ("trade", "Trade"),
         92: ("redeem", "Redeem"), 93: ("retire", "Retire"), 94: ("reserve", "Reserve"),
@@ -214,7 +215,7 @@ MESSAGES = {
     },
     "ReviewDocument": {
         1: ("document", "u64"), 2: ("commitment", "bytes"), 3: ("account", "u64"), 4: ("devices", ["DeviceRange"]),
-        5: ("revoke", "bool"), 6: ("first_day", "u64"), 7: ("checked_meters", "bool"),
+        5: ("revoke", "bool"), 6: ("first_day", "u64"), 7: ("checked_meters", "bool"), 8: ("seen_before", "u64"),
     },
     "ReplaceTakeoverKey": {
         1: ("account", "u64"), 2: ("key", "bytes"), 3: ("allows_recovery", "bool"), 4: ("legal_name", "text"),
@@ -226,9 +227,13 @@ MESSAGES = {
     },
     "Declare": {
         1: ("own_attributes", "enum"), 2: ("not_traded", "enum"), 3: ("trade_account", "text"),
+        4: ("credit_adds_up", "enum"),
     },
     "WaiveAllowance": {
 
+    },
+    "ChangeSponsor": {
+        1: ("client", "u64"), 2: ("former", "u64"), 3: ("sponsor", "u64"),
     },
     "SubmitReads": {
         1: ("defer_mint", "bool"), 2: ("replaces", ["ReplacedReads"]), 3: ("counters", ["CorrectedCounter"]),

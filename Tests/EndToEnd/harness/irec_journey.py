@@ -119,7 +119,9 @@ class IRECJourney:
         line = f"sale request --project {self.homes} --irec yes --billing Beta --from {self.year}-11-01"
         line += f" --through {self.year + 1}-01-31 --quantity"
         self.refused("beta", line + " 1500")
-        self.run("beta", line + " 3MWh")
+        # Nobody knows after a kill whether an order went out.
+        for _ in range(2):
+            self.run("beta", line + " 3MWh")
         self.forward = re.findall(r"(?m)^\D*(\d+)", self.run("beta", "sale list").stdout)
         assert len(self.forward) == 2
         for sale in self.forward:

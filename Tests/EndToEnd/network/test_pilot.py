@@ -11,6 +11,7 @@ import re
 import shutil
 
 import pytest
+from harness.aggregator_journey import AggregatorJourney
 from harness.consortium import Consortium, Member, manual, number_in
 from harness.irec_journey import IRECJourney, days_to_february
 from harness.portal_client import PASSWORD, Client
@@ -278,6 +279,18 @@ class Pilot(Consortium):
         journey.play()
         self.generated.update(journey.generated)
 
+    def an_aggregator_works_by_token(self):
+        people = {name: self.register("aggregator", self.first, name) for name in ("aggregator", "rival")}
+        proposals = [self.first.sign(f"account approve {signs.split()[-1]}") for signs in people.values()]
+        self.pass_days(10)
+        for proposal in proposals:
+            self.approve(number_in(proposal), "east", "fifth")
+        people |= {"buyer": self.register("buyer", self.first, "gamma"), "auditor": self.auditor}
+        self.catch_up(self.first.observer)
+        journey = AggregatorJourney(self, people)
+        journey.play(weeks=6 if FILES_PER_SEASON == 1 else 26)
+        self.generated.update(journey.generated)
+
     def the_books_agree(self):
         poll("all nodes agree", lambda: len({service.get("/v1/status")["headHash"] for service in self.running}) == 1)
         node = self.members["fifth"].observer
@@ -309,4 +322,5 @@ def test_a_year_of_a_pilot():
     pilot.the_buyer_reports()
     pilot.a_cheat_cannot_stop_its_recall()
     pilot.small_devices_earn_irecs()
+    pilot.an_aggregator_works_by_token()
     pilot.the_books_agree()

@@ -87,6 +87,16 @@ class PlatformImport(PortalNetwork):
         files["issued"] += f"roof,Late,{day(3)},{day(4)},40000\n"
         self.drec(*self.command(files), "--yes", code=REFUSED, says="counts from before 2024-06-05")
 
+    def test_documents_become_papers_once(self):
+        reviewer, _ = self.register("auditor")
+        command = [*self.command(export(77)), "--reviewer", reviewer, "--yes"]
+        for folder, code, count in ("77", 0, 1), ("77", 0, 1), ("78", REFUSED, 1):
+            os.makedirs(os.path.join(command[2], "documents", folder), exist_ok=True)
+            self.write(os.path.join(command[2], "documents", folder, "Ownership.pdf"), "%PDF-1.7 deed")
+            self.drec(*command, code=code)
+            papers = json.loads(self.network.get(f"/v1/documents?party={reviewer}")[1])["items"]
+            self.assertEqual(len(papers), count)
+
     def test_a_killed_import_is_repeated_and_a_script_continues_without_a_gap(self):
         environment = {**os.environ, "LD_PRELOAD": build_library(), "KILL_COUNTER": self.path("counter")}
         # Odd steps come just before a commit, when the most is done that the file does not show.

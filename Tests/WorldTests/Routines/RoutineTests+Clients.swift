@@ -1,0 +1,85 @@
+import Foundation
+import Intake
+import PortalCore
+import Primitives
+import Testing
+
+/// An aggregator reports and sells for its clients.
+extension RoutineTests {
+    @Test func `kept payments outlast a full disk and a suspension`() async throws {
+        try await TestMember.run { member in
+            let lamp = try await member.addDevice("lamp", kilowatts: 0.05, "--source payment-event")
+            let table = "device,paidAt,days\nlamp,\(member.today),3\nlamp,\(member.ago(-3)),7\n"
+            let first = try await member.token(.owner)
+            #expect(try await first.post("/v1/acting/A2/payments", table).status < 300)
+            try await member.runUntilIdle()
+            try await member.failing("INSERT ON payer") {
+                try await member.run(at: member.ago(-4).noon)
+            }
+            try await member.drec("device suspend \(lamp) --reason other", as: .initiative)
+            try await member.run(at: member.ago(-7).noon)
+            #expect(try await member.readings(of: lamp).count == 1)
+            #expect(try await member.notices(.paymentsRefused, of: .owner).count == 1)
+            try await member.drec("device reinstate \(lamp)", as: .initiative)
+            try await member.run(at: member.ago(-2).noon)
+            #expect(try await member.readings(of: lamp).count == 2)
+        }
+    }
+
+    @Test func `shares follow a credit note, and a stranger's devices stay off the page`()
+        async throws
+    {
+        try await TestMember.run { member in
+            try await member.generate(60)
+            try await member.generate(30, for: .neighbour)
+            let seller = try await member.token(.aggregator)
+            let page: [String: Any] = [
+                "name": "Roofs", "devices": "A2/roof, A3/roof", "price": 100, "currency": "EUR",
+                "consent": true,
+            ]
+            for client in [TestAccount.owner, .neighbour] {
+                try await seller.act("A5/page-publish", page, status: 422)
+                try await member.drec("account delegation set A5 --roles trading", as: client)
+            }
+            let number = try await seller.act("A5/page-publish", page)["number"] ?? 0
+            let sale =
+                try await member.token(.buyer).act(
+                    "A4/sale-request", ["page": number, "kilowattHours": 30, "billing": "Acme"])[
+                    "sale"] ?? 0
+            try await seller.act(
+                "A5/sale-accept",
+                ["sale": sale, "invoiceNumber": "1", "address": "Kisumu", "bank": "KCB"])
+            try await member.drec("account delegation end A5", as: .neighbour)
+            try await seller.act(
+                "A5/sale-credit", ["sale": sale, "invoiceNumber": "2", "amount": "0.10"])
+            try await seller.act("A5/sale-deliver", ["sale": sale])
+            for (client, left, earned) in [
+                (TestAccount.owner, 40, "1.93"), (.neighbour, 20, "0.97"),
+            ] {
+                #expect(try await member.balance(of: client) == left)
+                let shares =
+                    try await member.token(client).get("/v1/acting/\(client.id)/earnings").json()[
+                        "shares"] as? [[String: String]]
+                #expect(shares?.map { $0["received"] } == ["0.00", "0.00", earned])
+            }
+        }
+    }
+
+    @Test func `a token answers a reservation`() async throws {
+        try await TestMember.run { member in
+            try await member.drec(
+                """
+                reservation ask --devices D1..2 --kwh 0 --from \(member.ago(5)) --through \
+                \(member.ago(-30)) --yes
+                """,
+                as: .buyer)
+            let entry = try await member.numbers("entry", in: "/v1/reservations")[0]
+            try await member.token(.owner).act(
+                "A2/reservation-accept", ["reservation": entry, "devices": "roof"])
+            try await member.token(.neighbour).act("A3/reservation-decline", ["reservation": entry])
+            try await member.generate(40)
+            try await member.generate(30, for: .neighbour)
+            #expect(try await member.balance(of: .buyer) == 40)
+        }
+    }
+}
