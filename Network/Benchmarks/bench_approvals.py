@@ -34,6 +34,8 @@ class Fleet:
         self.folder = folder
         self.port = port
         self.devices = devices
+        #: Whether its energy is derived from payments, which a portal keeps.
+        self.is_paid_for = False
         self.environment = {
             **os.environ,
             "DREC_PUBLIC": f"http://127.0.0.1:{port}",
@@ -62,6 +64,8 @@ class Fleet:
     @contextlib.contextmanager
     def running(self, *options: str) -> Iterator["Fleet"]:
         ports = [f"--{name}-port={self.port + index}" for index, name in enumerate(("public", "member", "peer"))]
+        if self.is_paid_for:
+            ports.append(f"--portal-port={self.port + 3}")
         self.run("network", "new", str(self.folder), "--authorities", "1", *ports)
         with subprocess.Popen(
             [self.program, "network", "up", str(self.folder)], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
@@ -82,9 +86,10 @@ class Fleet:
         for role in list(ACCOUNTS)[1:]:
             details = ["--kind", role, "--name", role, "--country", "KEN", "--new-key", self.key(role)]
             self.run("account", "register", *details, by="initiative")
-        rows = (f"lantern-{number},lantern,KEN,-1,36.5,0.005,2021-01-05\n" for number in range(self.devices))
+        source = "payment events" if self.is_paid_for else ""
+        rows = (f"lantern-{number},lantern,KEN,-1,36.5,0.005,2021-01-05,{source}\n" for number in range(self.devices))
         path = self.folder / "devices.csv"
-        path.write_text("name,kind,country,lat,lon,kW,since\n" + "".join(rows))
+        path.write_text("name,kind,country,lat,lon,kW,since,dataSource\n" + "".join(rows))
         self.run("device", "import", str(path), by="developer")
 
     def submit(self, day: datetime.date) -> float:
