@@ -55,7 +55,7 @@ package struct PortalServices: Service {
         scheduler.add(IssueReleased(context))
         scheduler.add(RunOrders(context))
         scheduler.add(ApproveProductLines(context))
-        scheduler.add(RecordPayments(context))
+        scheduler.add(RecordPayments(jobs))
         scheduler.add(claims)
         scheduler.add(ScreenFleet(context: context, children: children))
         scheduler.add(erasures)

@@ -74,6 +74,12 @@ class PaymentTests(PortalNetwork):
         self.assertEqual(self.json("provenance", drec)["standingParts"][0]["notes"], ["estimated"])
         self.assertIn("derived from payments", self.member("mixed", self.owner).ask("GET", f"/drecs/{drec}")[2])
 
+    def test_an_upload_of_only_running_payments_can_be_confirmed(self):
+        self.lantern("0.05")
+        person = self.member("running", self.owner)
+        job = person.upload(f"{HEADER}LANTERN,{datetime.date.today()},9\n", kind="reads")[1]
+        self.assertIn("portal keeps", self.confirm(person, person.ask("GET", job)[2]))
+
     def test_a_spreadsheet_says_the_same(self):
         self.lantern("0.005")
         rows = self.submit(HEADER + "LANTERN,2022-11-21,14\nLANTERN,2023-01-02,7\n")["accepted"]

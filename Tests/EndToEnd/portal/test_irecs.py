@@ -189,7 +189,7 @@ def test_refusals_suspensions_and_cancellations():
     story.refused("owner", f"sale deliver {sale}")
 
     line = f"sale request --project {story.plants} --vintage {story.year + 1} --irec yes --quantity 1MWh --billing A"
-    sales = [number_in(run("acme", line)) for _ in range(2)]
+    sales = [number_in(run("acme", f"{line} --order-number {order}")) for order in "AB"]
     for sale in sales:
         story.accept(sale)
     run("owner", f"sale deliver {sales[0]}")

@@ -151,7 +151,8 @@ class TokenClient(PortalNetwork):
 
         def accepted(path, body):
             detail = post(f"/v1/acting/{account}/{path}", json=body).json()["detail"]
-            return set(detail.removeprefix("other must be one of ").rstrip(".").split(", "))
+            names = detail.partition("other must be one of ")[2].rstrip(".")
+            return set(names.split(", ")) - {""}
 
         routes = {path.split("/")[-1]: item["post"] for path, item in self.document["paths"].items()
                   if path.startswith("/v1/acting/") and "post" in item}

@@ -92,7 +92,13 @@ struct IssuanceView {
     }
 
     private var confirmation: HTML {
-        guard found.counts.keys.contains(where: { $0.isNew || $0 == .unchecked || $0 == .known })
+        // Running and reversed payments change what the portal keeps.
+        let changesPayments: Bool = found.isDerived && found.counts[.empty] != nil
+        guard
+            changesPayments
+                || found.counts.keys.contains(where: {
+                    $0.isNew || $0 == .unchecked || $0 == .known
+                })
         else {
             return "<p>\(tr("No row of this file can be recorded."))</p>\n"
         }

@@ -43,7 +43,11 @@ struct TokenProblem: TokenResponse, Error, Equatable {
     }
 
     init(_ status: HTTPResponse.Status, unknown name: String, among known: some Sequence<String>) {
-        self.init(status, "\(name) must be one of \(known.sorted().joined(separator: ", ")).")
+        let names: String = known.sorted().joined(separator: ", ")
+        self.init(
+            status,
+            names.isEmpty
+                ? "\(name): this route takes no fields." : "\(name) must be one of \(names).")
     }
 
     var json: CanonicalJSON {

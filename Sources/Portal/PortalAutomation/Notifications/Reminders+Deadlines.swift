@@ -1,4 +1,5 @@
 import Client
+import Ledger
 import LedgerSchema
 import Localization
 import PortalCore
@@ -17,6 +18,19 @@ extension Reminders {
         return Notice(
             kind: .recoveryPending, account: account.id, source: "\(due) \(days == 1)", time: now,
             amount: days)
+    }
+
+    /// Also those of the clients that let it sell.
+    private func reservations(soldBy seller: AccountID) async throws -> [V1.Reservation] {
+        guard try await client.first(.documents(author: seller, kind: .message)) != nil else {
+            return []
+        }
+        var found: [V1.Reservation] = try await client.all(.reservations(owner: seller))
+        for other in try await client.clients(TotalsQuery(seller))
+        where other.roles.contains(.trading) {
+            found += try await client.all(.reservations(owner: other.account.id))
+        }
+        return found
     }
 
     static func payment(for sale: V1.Sale, at now: Timestamp) -> [Notice] {
@@ -95,7 +109,7 @@ extension Reminders {
         guard CivilDay(now).day <= 7 else { return notices }
         let month: CivilMonth = CivilMonth(ordinal: CivilMonth(now).ordinal - 1)
         for owner in local {
-            for reservation in try await client.all(.reservations(owner: owner))
+            for reservation in try await reservations(soldBy: owner)
             where reservation.givenDevices > 0 && reservation.end > month.start
                 && reservation.start < month.end
             {

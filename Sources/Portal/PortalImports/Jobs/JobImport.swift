@@ -102,7 +102,7 @@ private struct JobRecorder {
         for owner in Set(payers.map(\.device.owner)) where job.choices.waits == true {
             try await context.signer(owner, key).waiveAllowance(channel: job.channel)
         }
-        try await RecordPayments(context).keep(payers, of: job.account, key: key)
+        try await context.keep(payers, of: job.account, key: key)
     }
 
     func devices(_ job: Job, _ signer: Signer) async throws {

@@ -10,7 +10,8 @@ package import Wire
 /// Accepts uploaded files, and queues them for ``RecordUploads``.
 package final class JobService: Sendable {
     private struct Running {
-        let job: Int64
+        /// Nil while kept payments are recorded.
+        let job: Int64?
         let since: ContinuousClock.Instant = .now
     }
 
@@ -85,16 +86,18 @@ package final class JobService: Sendable {
     }
 
     /// Runs `work` unless another job of the account is running, which may be one of the other
-    /// size.
-    func exclusively(_ job: Job, _ work: () async throws -> Void) async throws {
+    /// size, or its kept payments.
+    func exclusively(for account: AccountID, job: Int64?, _ work: () async throws -> Void)
+        async throws
+    {
         let isFree: Bool = running.withLock { running in
-            guard running[job.account] == nil else { return false }
-            running[job.account] = Running(job: job.id)
+            guard running[account] == nil else { return false }
+            running[account] = Running(job: job)
             return true
         }
         guard isFree else { return }
         defer {
-            running.withLock { $0[job.account] = nil }
+            running.withLock { $0[account] = nil }
             scheduler.wake(RecordUploads.self)
         }
         try await work()

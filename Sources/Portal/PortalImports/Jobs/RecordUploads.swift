@@ -60,7 +60,7 @@ package final class RecordUploads: Routine {
 
     package func run(_ id: Int64, at now: Timestamp) async throws {
         guard let queued = try await context.store.job(id) else { return }
-        try await jobs.exclusively(queued) {
+        try await jobs.exclusively(for: queued.account, job: id) {
             // It may have ended since the list was read.
             guard let job = try await context.store.job(id), job.state == .waiting else { return }
             let problem: ImportProblem? = try await record(job)

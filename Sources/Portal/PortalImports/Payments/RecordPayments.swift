@@ -16,45 +16,21 @@ package struct RecordPayments: Routine {
     package let schedule: Schedule = .init(
         "portal", step: "kept payments", every: .seconds(2), atOnce: 1,
         timeLimit: .seconds(6 * 3_600))
-    private let context: PortalContext
+    private let jobs: JobService
 
-    package init(_ context: PortalContext) { self.context = context }
+    private var context: PortalContext { jobs.context }
 
-    private static func place(_ owner: AccountID) -> Seal.Place {
+    package init(_ jobs: JobService) { self.jobs = jobs }
+
+    static func place(_ owner: AccountID) -> Seal.Place {
         Seal.Place(table: "payment_sender", id: "\(owner)")
     }
 
-    /// Stores an upload's payments with its key. Its job ends only afterwards, so a kill loses
-    /// none.
-    func keep(_ payers: [PaymentImport.Payer], of sender: AccountID, key: SigningKey) async throws {
-        let now: Timestamp = context.clock.now
-        for owner in Set(payers.map(\.device.owner)) {
-            let seed: Data = .init(context.keys.seal(key, at: Self.place(owner)))
-            try await context.store.write(
-                "INSERT OR REPLACE INTO payment_sender VALUES (\(owner), \(sender), \(seed), 0)")
-        }
-        for batch in payers.batched(upTo: Self.batchSize) {
-            try await context.store.queue.write { db in
-                var books: [DeviceID: PaymentBook] = try PaymentBook.load(
-                    batch.map(\.device.id), db)
-                for payer in batch {
-                    var book: PaymentBook = books[payer.device.id, default: .init()]
-                    book.history.add(payer.payments)
-                    book.handled.formUnion(payer.handled)
-                    try book.save(for: payer.device, addsUp: payer.addsUp, at: now, retry: now, db)
-                    books[payer.device.id] = book
-                }
-            }
-        }
-    }
-
-    /// Waits for a sender's uploads, which may be about to record the same days.
     package func due(at now: Timestamp) async throws -> [AccountID] {
         try await context.store.read(
             """
             SELECT owner FROM payment_sender AS sender WHERE retry <= \(now.rawValue)
             AND EXISTS (SELECT 1 FROM payer WHERE owner = sender.owner AND due <= \(now.rawValue))
-            AND NOT EXISTS (SELECT 1 FROM job WHERE account = sender.account AND state = 1)
             """
         ) { $0.account("owner") }
     }
@@ -64,6 +40,15 @@ package struct RecordPayments: Routine {
             "SELECT * FROM payment_sender WHERE owner = \(owner)"
         ) { ($0.account("account"), $0.bytes("seed")) }
         guard let sender = senders.first else { return }
+        // An upload may be about to record the same days.
+        try await jobs.exclusively(for: sender.account, job: nil) {
+            try await recordAll(of: owner, from: sender, at: now)
+        }
+    }
+
+    private func recordAll(
+        of owner: AccountID, from sender: (account: AccountID, seed: [UInt8]), at now: Timestamp
+    ) async throws {
         var problem: Phrase?
         var retry: UInt64 = 0
         do {

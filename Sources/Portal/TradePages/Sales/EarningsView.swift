@@ -43,13 +43,16 @@ struct EarningsView {
             "Documents of {count} sale are unavailable, so these sums may be too low.",
             plural: "Documents of {count} sales are unavailable, so these sums may be too low.",
             count: earnings.incomplete)
+        let hasOnlyShares: Bool = rows.isEmpty && !earnings.statements.isEmpty
         return PortalPage(
             Phrase("Earnings"), menu: .earnings,
             subtitle: tr("Before tax, by the month of each entry. Currencies are not converted."),
-            actions: .linkButton(
-                .earnings.with("format", "csv"), tr("Export CSV"), icon: .download),
+            actions: hasOnlyShares
+                ? .empty
+                : .linkButton(
+                    .earnings.with("format", "csv"), tr("Export CSV"), icon: .download),
             body: (earnings.incomplete > 0 ? .notice(gap, .waiting) : .empty)
-                + (rows.isEmpty && !earnings.statements.isEmpty
+                + (hasOnlyShares
                     ? .empty : "\(totals)<section>\(table)</section>")
                 + SharesView(statements: earnings.statements, names: earnings.names).card)
     }

@@ -49,6 +49,7 @@ package struct DeviceImport {
         twins = DeviceTwins(signer.client, owner: signer.account)
     }
 
+    /// A signer without keys only checks the rows.
     private var isDryRun: Bool { signer.keys.isEmpty }
 
     private struct Candidate {

@@ -34,9 +34,18 @@ extension Business {
         }
         try await declareIfNew(declaration)
         var numbers: [LogIndex] = []
+        var news: [Phrase] = [Phrase("The request is sent.")]
         for var purchase in purchases {
             if purchase.terms.hasIRECs, let sent = try await resume(&purchase, order: order) {
                 numbers.append(sent)
+                news = [
+                    Phrase(
+                        """
+                        You have already sent this request. For a second one, give another order \
+                        number.
+                        """
+                    )
+                ]
                 continue
             }
             if purchase.period != nil, purchase.terms.reservation == nil {
@@ -44,7 +53,7 @@ extension Business {
             }
             numbers.append(try await send(purchase, billing: billing, note: note, order: order))
         }
-        var news: [Phrase] = [Phrase("The request is sent.")] + purchases.map(\.terms.sentence)
+        news += purchases.map(\.terms.sentence)
         if numbers.count > 1 {
             news.append(
                 Phrase(
