@@ -17,6 +17,7 @@ import tempfile
 import time
 import urllib.parse
 import urllib.request
+from typing import Any
 
 from bench_approvals import APPROVALS, FIRST_PORT, Fleet
 
@@ -35,7 +36,7 @@ class Sender:
         with browser.open(f"{self.portal}/my/people", b"do=program&program=bench&lent=site&days=365") as page:
             self.token = re.findall(r"drec_[0-9a-f]{64}", page.read().decode())[0]
 
-    def request(self, path: str, body: bytes | None = None) -> dict:
+    def request(self, path: str, body: bytes | None = None) -> dict[str, Any]:
         headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "text/csv"}
         with urllib.request.urlopen(urllib.request.Request(self.portal + path, body, headers)) as response:
             return dict(json.load(response))
