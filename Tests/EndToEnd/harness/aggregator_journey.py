@@ -226,6 +226,8 @@ class AggregatorJourney:
     def weeks_pass(self, count):
         for week in range(count):
             self.customers_pay()
+            # A week does not pass while an approval is being signed.
+            self.await_approvals(self.lanterns[-3:])
             self.network.pass_days(7)
             new = self.sell_lanterns()
             self.send(

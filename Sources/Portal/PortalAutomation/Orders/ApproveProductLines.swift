@@ -16,6 +16,11 @@ final class ApproveProductLines: Routine {
         let entries: [LogIndex?]
     }
 
+    /// Other refusals, such as that of an expired transaction, are tried again.
+    private static let lasting: [RefusalCode?] = [
+        .reviewerLimitReached, .reviewerNotIndependent, .keyRemoved,
+    ]
+
     let schedule: Schedule = .init(
         "order", step: "standing approvals", every: .seconds(3), atOnce: 2,
         timeLimit: .seconds(3_600))
@@ -47,10 +52,10 @@ final class ApproveProductLines: Routine {
         {
             do {
                 try await approve(line, order)
-            } catch ClientFailure.refused(let reason) where reason.code != .documentStale {
+            } catch ClientFailure.refused(let reason) where Self.lasting.contains(reason.code) {
                 try await stop(order, line, because: reason.phrase)
-            } catch let error as UnreadableDocument where error.status != .unavailable {
-                try await stop(order, line, because: error.phrase)
+            } catch let end as ProductLine.Ended {
+                try await stop(order, line, because: end.reason)
             }
         }
         progress.withLock { $0[id] = Progress(logSize: logSize, entries: entries) }
@@ -84,10 +89,11 @@ final class ApproveProductLines: Routine {
     }
 
     private func approve(_ line: ProductLine, _ order: StandingOrder) async throws {
-        guard let key = context.keys.open(order.seed, at: StandingOrder.place(order.publicKey))
+        guard let key = context.keys.open(order.seed, at: StandingOrder.place(order.publicKey)),
+            try await context.client.validKey(order.publicKey) != nil
         else {
             throw ClientFailure.refused(
-                Phrase("The order’s key is no longer available. Create the order again."))
+                FailureReason(.keyRemoved))
         }
         let business: Business = .init(
             context.signer(order.account, key), channel: .web, preparePhoto: PhotoEncoder.prepare)

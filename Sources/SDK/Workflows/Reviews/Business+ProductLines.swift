@@ -34,7 +34,7 @@ extension Business {
 
     /// Approves the line's new devices, and issues their waiting energy.
     ///
-    /// - Throws: a refusal if the standing approval has ended.
+    /// - Throws: ``ProductLine/Ended``.
     package func approveNewDevices(of line: ProductLine) async throws {
         let thread: DocumentThread = try await thread(LogIndex(line.papers))
         let covered: Set<DeviceID> = try await approvedSoFar(under: line)
@@ -77,7 +77,7 @@ extension Business {
                 review.document.rawValue == line.papers
             else { continue }
             if review.revoke, entry.entry.rawValue >= line.given {
-                throw ClientFailure.refused(Phrase("The approval is revoked."))
+                throw ProductLine.Ended(reason: Phrase("The approval is revoked."))
             }
             if review.seenBefore != nil {
                 devices.formUnion(DeviceRanges(kept: review.devices).devices)
@@ -88,14 +88,14 @@ extension Business {
 
     private func requireInForce(_ line: ProductLine, _ papers: V1.DocumentHeader) async throws {
         guard now < line.until else {
-            throw ClientFailure.refused(Phrase("Its last day has passed."))
+            throw ProductLine.Ended(reason: Phrase("Its last day has passed."))
         }
         guard papers.commitment.hex == line.commitment, !papers.withdrawn else {
-            throw ClientFailure.refused(Phrase("The owner has revised these papers."))
+            throw ProductLine.Ended(reason: Phrase("The owner has revised these papers."))
         }
         guard try await hasBadNews(line) else { return }
-        throw ClientFailure.refused(
-            Phrase("A suspension, a recall or an inspector’s finding concerns the owner."))
+        throw ProductLine.Ended(
+            reason: Phrase("A suspension, a recall or an inspector’s finding concerns the owner."))
     }
 
     /// Reads the log, since a suspension may be lifted again before the portal looks.

@@ -7,6 +7,11 @@ import Wire
 
 /// The terms of a reviewer's standing approval for one owner's small devices. A portal stores them.
 package struct ProductLine: Codable, Equatable, Sendable {
+    /// The standing approval no longer holds.
+    package struct Ended: Error {
+        package let reason: Phrase
+    }
+
     private static let longestSeconds: UInt64 = 366 * Timestamp.secondsPerDay
     private static let deviceLimit: UInt64 = 1_000_000
 
