@@ -188,6 +188,7 @@ class Walk:
         wish = {"kilowattHours": str(self.size), "billing": "Acme", "firstDay": PERIOD["from"], "lastDay": PERIOD["to"]}
         sales = [self.act("buyer", "sale-request", page=page, **wish) for page in self.pages[1:3]]
         self.owner.get("/my")
+        self.owner.post("/my", do="readings-issue")
         self.owner.get(f"/my/sales/{sales[0]}")
         self.owner.post(f"/my/sales/{sales[0]}", do="sale-accept", sale=sales[0], sure="yes").find("now goes to")
         self.act("developer", "sale-invoice", sale=sales[0], deposit="0.1", **invoice())
