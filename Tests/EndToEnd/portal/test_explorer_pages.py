@@ -231,7 +231,7 @@ class ExplorerPageTests(RunningNetwork):
                     ("/projects/P101", "Its series as CSV", "vintage,issuedWattHours,"),
                     ("/network", "All epochs’ authorities as CSV", "\ufeffepoch,status,"),
                     (self.statement, "CSV", "drecs,kilowattHours,vintage,standing\r\n"),
-                    (self.statement, "tlog-proof", "c2sp.org/tlog-proof@v1\n")):
+                    (self.statement, "proof of the ledger entry", "c2sp.org/tlog-proof@v1\n")):
                 page = self.open(path, java_script_enabled=script)
                 # What is folded in what is folded is seen later.
                 folded = page.locator("main details:not([open]) > summary:visible")
