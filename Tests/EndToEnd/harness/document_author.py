@@ -11,7 +11,8 @@ import nacl.signing
 from harness.portal_client import Client
 
 KINDS = {"page": 1, "evidence": 2, "request": 3, "message": 4, "case": 5}
-#: The number of `commit_document` in a transaction's body.
+#: The numbers of actions in a transaction's body.
+REGISTER_DEVICES = 45
 COMMIT_DOCUMENT = 55
 
 
@@ -84,17 +85,24 @@ class DocumentAuthor:
 
     def commit(self, kind, commitments, readers, thread=None):
         """The result of each commitment, whether its contents were uploaded or not."""
+        numbers = b"".join(varint(number) for number in sorted(int(reader[1:]) for reader in readers))
+        rest = field(4, numbers) + field(5, 0 if thread is None else thread + 1)
+        return self.submit(field(COMMIT_DOCUMENT, field(2, KINDS[kind]) + field(3, one) + rest) for one in commitments)
+
+    def register_device(self, profile_root):
+        """The result for a device of 20 kW in Kenya. No command lets its user choose the root."""
+        details = {1: 1, 2: b"KEN", 3: 100, 4: 110, 5: 20_000, 6: 1_600_000_000, 7: 1, 8: 1, 9: 1, 14: profile_root}
+        device = field(1, os.urandom(32)) + field(2, b"".join(field(*one) for one in details.items()))
+        return self.submit([field(REGISTER_DEVICES, field(1, device))])[0]
+
+    def submit(self, actions):
         nonce = int(json.loads(self.client.ask("GET", f"/v1/keys/{self.public_key.hex()}")[2])["highestNonce"])
-        batch = b"".join(field(1, self.transaction(kind, commitment, readers, thread, number))
-                         for number, commitment in enumerate(commitments, nonce + 1))
+        batch = b"".join(field(1, self.transaction(action, number)) for number, action in enumerate(actions, nonce + 1))
         return json.loads(self.client.ask("POST", "/v1/submissions", body=batch, headers={
             "Content-Type": "application/protobuf", "Prefer": "wait=30, return=minimal"})[2])["results"]
 
-    def transaction(self, kind, commitment, readers, thread, nonce):
-        numbers = b"".join(varint(number) for number in sorted(int(reader[1:]) for reader in readers))
-        action = field(2, KINDS[kind]) + field(3, commitment) + field(4, numbers)
-        action += field(5, 0 if thread is None else thread + 1)
+    def transaction(self, action, nonce):
         body = field(1, 1) + field(2, self.network) + field(3, self.account)
         body += field(4, field(1, self.public_key) + field(2, nonce))
-        body += field(5, int(time.time()) + 3_600) + field(6, 1) + field(COMMIT_DOCUMENT, action)
+        body += field(5, int(time.time()) + 3_600) + field(6, 1) + action
         return field(1, body) + field(2, self.key.sign(tagged("transaction", body)).signature)

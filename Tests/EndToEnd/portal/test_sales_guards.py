@@ -228,3 +228,21 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         )
         user.ask("POST", "/my/keys", hidden_fields(user.ask("GET", "/my/keys")[2], "account-veto"))
         self.assertNotIn(keys[1], json.dumps(self.ask(f"/v1/accounts/{account}")))
+
+    def test_an_invoice_form_forgets_the_bank_of_a_former_sponsor(self):
+        seller, _, page = self.shop(sponsor=self.aggregator)
+        self.drec("account", "delegation", "set", "A2", "--roles", "trading", *seller)
+        first, second, third = (self.number(*self.order(page, amount)) for amount in (100, 200, 300))
+        user = self.user(seller)
+
+        def prefilled():
+            form = user.ask("GET", f"/my/sales/{third}")[2]
+            return re.findall(r'<textarea[^>]* name="(?:address|bank)"[^>]*>\s*([^<]*)', form)
+
+        self.drec("sale", "accept", first, *invoice_options("SPONSOR-1"), *self.aggregator[:2], *seller[2:])
+        self.assertEqual(prefilled(), ["Kisumu", "SPONSOR-1"])
+        self.drec("account", "sponsor", "--client", seller[3], *self.initiative)
+        self.assertEqual(user.ask("POST", "/my/keys", {"do": "account-sponsor", "to": "A1", "sure": "yes"})[0], 303)
+        self.assertEqual(prefilled(), ["", ""])
+        self.drec("sale", "accept", second, *invoice_options("OWN-2"), *seller)
+        self.assertEqual(prefilled(), ["Kisumu", "OWN-2"])
