@@ -20,11 +20,13 @@ from fleet_walk.client import TIMEOUT, Client, Log
 
 ACCOUNTS = {
     "initiative": "A1", "developer": "A2", "buyer": "A3", "auditor": "A4", "metering-operator": "A5", "registry": "A6",
+    "aggregator": "A7",
 }
 PASSWORD = "correct horse battery staple"
 TODAY = datetime.date.today()
 #: The year of the readings. The walk adds some for the days before it, and for the day after it.
-YEAR = (TODAY - datetime.timedelta(2)).year - 1
+#: That day's month must be over, or its registry certificate is not due.
+YEAR = (TODAY - datetime.timedelta(33)).year - 1
 
 
 def device_table(numbers: range) -> str:

@@ -22,10 +22,11 @@ LOOPS = {
 def pages() -> Iterator[str]:
     urls = (SOURCES / "Portal/PortalCore/Links/PortalURL+Pages.swift").read_text()
     paths = dict(LOOPS)
-    for name, path in re.findall(r'let (\w+): PortalURL = PortalURL\(page: "(.*?)"', urls):
+    for name, path in re.findall(r'let (\w+): PortalURL = (?:PortalURL|\.init)\(page: "(.*?)"', urls):
         paths[f".{name}"] = [path]
         paths[f".{name}.csv"] = [f"{path}.csv"]
-    for name, path, suffix in re.findall(r'let (\w+): Pattern<.*> = Pattern\("(.*?)"(?:, suffix: "(.*?)")?', urls):
+    pattern = r'let (\w+): Pattern<.*> = (?:Pattern|\.init)\("(.*?)"(?:, suffix: "(.*?)")?'
+    for name, path, suffix in re.findall(pattern, urls):
         paths[f".{name}.route"] = [f"{path}/*{suffix}"]
     for file in SOURCES.rglob("*.swift"):
         text = file.read_text()

@@ -8,9 +8,10 @@ import time
 import urllib.parse
 
 from fleet_walk.administration import Administration
+from fleet_walk.aggregator import walk_aggregator
 from fleet_walk.client import TIMEOUT, Client, Reply, WalkError, multipart, shape
 from fleet_walk.fleet import ACCOUNTS, PASSWORD, TODAY, YEAR, Fleet, device_table, reading_table
-from fleet_walk.market import walk_market
+from fleet_walk.market import invoice, walk_facility, walk_market
 
 #: The most devices of a page, papers, a reservation or a recall.
 PART_LIMIT = 10_000
@@ -19,6 +20,7 @@ PLATFORM_OFFSET = 1_000_000_000
 PERIOD = {"from": str(TODAY + datetime.timedelta(1)), "to": str(TODAY + datetime.timedelta(300))}
 PROGRAMMES = (
     "number,code,title,registry,country,region,max_watts,attested,price_mode,cadence\n"
+    "1,I-REC,International REC,Evident,,,250000,false,spot,monthly\n"
     "9,KE-SREC,Attested homes,Evident,KEN,,,true,spot,monthly\n"
 )
 CLAIM = {"beneficiary": "Acme", "location": "KEN", "purpose": "Office", "period": str(YEAR)}
@@ -27,10 +29,6 @@ CLAIM = {"beneficiary": "Acme", "location": "KEN", "purpose": "Office", "period"
 def earlier_day(number: int) -> tuple[datetime.date, datetime.date]:
     """The start and end of a day that has no readings yet."""
     return datetime.date(YEAR - 1, 12, number), datetime.date(YEAR - 1, 12, number + 1)
-
-
-def invoice() -> dict[str, str]:
-    return {"invoiceNumber": secrets.token_hex(4), "address": "Kisumu", "bank": "KCB"}
 
 
 def wait_for(user: Client, url: str, while_showing: str = 'http-equiv="refresh"') -> Reply:
@@ -73,9 +71,9 @@ class Walk:
         steps = (
             self.devices, self.readings, self.held_readings, self.projects, self.papers, self.spot_sales,
             self.forward_sales, self.reservations, self.certificates, self.reports, self.inspection, self.recall,
-            self.attestations, administration.notifications, administration.logins, administration.new_accounts,
-            administration.oversight, self.platform, self.inboxes, self.clients, self.links, self.public_pages,
-            self.sites, self.closing, self.screen,
+            self.attestations, self.facility, self.aggregator, administration.notifications, administration.logins,
+            administration.new_accounts, administration.oversight, self.platform, self.inboxes, self.clients,
+            self.links, self.public_pages, self.sites, self.closing, self.screen,
         )
         for step in steps:
             began = time.monotonic()
@@ -122,6 +120,7 @@ class Walk:
         for name in ("refused", "devices", "changes"):
             self.owner.get(f"{job}/{name}.csv")
         program = self.programs["developer"]
+        program.send("POST", "/v1/acting/A2/dry-run/readings", table, "text/csv")
         result = program.send("POST", "/v1/acting/A2/readings", table, "text/csv").json
         program.get(result["job"])
         program.get(result["refusedRows"])
@@ -202,6 +201,8 @@ class Walk:
         self.owner.post(url, do="give", sure="yes").find("You have committed")
         self.buyer.post(url, do="end")
         entry = self.act("buyer", "reservations", devices=self.parts[4], kilowattHours=str(self.size), **PERIOD)
+        self.act("developer", "reservation-decline", reservation=entry, devices=f"D{5 * self.size}")
+        self.act("developer", "reservation-accept", reservation=entry)
         self.act("initiative", "sale-release", reservation=entry)
 
     def certificates(self) -> None:
@@ -279,13 +280,21 @@ class Walk:
         self.programs["developer"].send("POST", "/v1/acting/A2/readings?groupEvidence=yes", table, "text/csv")
         for role in ("auditor", "metering-operator"):
             run("attestor", "allow", ACCOUNTS[role], by="initiative")
-            user = self.users[role]
-            entry = user.get(user.get("/my/attestations").find(r"/my/attestations/\d+"))
-            page = user.send("POST", "/my/upload", *multipart({"kind": "comparison"}, {"file": table}))
-            user.post(page.path, entries=page.find(r'name="entries" value="(\w+)"')).find("You have attested")
+        entry = self.auditor.get(self.auditor.get("/my/attestations").find(r"/my/attestations/\d+"))
+        page = self.auditor.send("POST", "/my/upload", *multipart({"kind": "comparison"}, {"file": table}))
+        self.auditor.post(page.path, entries=page.find(r'name="entries" value="(\w+)"')).find("You have attested")
+        attestor = self.programs["metering-operator"]
+        attestor.send("POST", "/v1/acting/A5/attestations", table, "text/csv").find('"attested":[1-9]')
         self.owner.post("/my/attestations")
+        self.act("developer", "readings-issue")
         walk_market(self.fleet, self.owner, self.buyer, self.users["registry"])
         self.auditor.post(entry.path, reason="clerical").find("You revoked")
+
+    def facility(self) -> None:
+        walk_facility(self.owner, self.programs["developer"], self.programs["auditor"], self.parts[6])
+
+    def aggregator(self) -> None:
+        walk_aggregator(self.fleet, self.programs, self.size)
 
     def clients(self) -> None:
         """The initiative is the owner's sponsor, and here also its delegate."""
@@ -336,7 +345,7 @@ class Walk:
 
     def links(self) -> None:
         """Follows one link of each kind from the overview of each user."""
-        for user in (self.owner, self.buyer, self.auditor, self.users["initiative"]):
+        for user in (self.owner, self.buyer, self.auditor, self.users["initiative"], self.users["aggregator"]):
             follow_links(user, ["/my"], "/my")
         for page in ("code", "move", "new-sheet", "recover", "register", "report"):
             self.fleet.client("visitor").get(f"/my/{page}")
@@ -365,6 +374,7 @@ class Walk:
         self.owner.post(source, do="delete", sure="yes")
 
     def closing(self) -> None:
+        self.act("developer", "device-close", devices=self.parts[8])
         self.owner.post("/my/devices/close", device=f"D{self.fleet.devices}", sure="yes")
         self.owner.post(f"/my/devices/D{self.fleet.devices}", do="erase", sure="yes")
 
