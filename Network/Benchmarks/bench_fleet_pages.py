@@ -3,9 +3,12 @@
 
     Network/Benchmarks/bench_fleet_pages.py --drec .build/release/drec --keep /var/tmp/fleets
 
-Each fleet has one authority and a year of monthly readings. The script fails if a request fails, if a response takes
-longer than the limit, or if a route is not walked. Showing progress counts as a response, and so does the start of a
-download. An update of the progress waits for the result first, so it may take twice the limit. Standard library only.
+Each fleet has one authority and a year of monthly readings, or daily ones with --days. The market is also timed after
+a device's suspension and after a restart.
+
+The script fails if a request fails, if a response takes longer than the limit, or if a route is not walked. Showing
+progress counts as a response, and so does the start of a download. An update of the progress waits for the result
+first, so it may take twice the limit. Standard library only.
 """
 
 import argparse
@@ -18,17 +21,22 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "Tests" / "EndToEnd"))
 
 SMALL = 100
+#: The walk needs enough energy to sell, and a year without readings after the commissioning.
+DAYS = range(30, 1_462)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--drec", default=".build/release/drec", help="the program, release build")
     parser.add_argument("--devices", type=int, default=100_000, help=f"devices of the large fleet, at least {SMALL}")
+    parser.add_argument("--days", type=int, help="daily readings of each device, instead of twelve monthly ones")
     parser.add_argument("--limit", type=float, default=1, help="seconds that a response may take")
     parser.add_argument("--keep", help="a folder that keeps the fleets for later runs, which walk copies of them")
     arguments = parser.parse_args()
     if arguments.devices < SMALL:
         parser.error(f"--devices must be at least {SMALL}")
+    if arguments.days is not None and arguments.days not in DAYS:
+        parser.error(f"--days must be from {DAYS[0]} to {DAYS[-1]}")
     os.environ["DREC"] = os.path.abspath(arguments.drec)
     # The tests' harness reads the program's path as it is loaded.
     from fleet_walk import routes
@@ -39,8 +47,8 @@ def main() -> None:
     problems: list[str] = []
     for devices in sorted({SMALL, arguments.devices}):
         with tempfile.TemporaryDirectory() as scratch:
-            fleet = Fleet(pathlib.Path(scratch, "net"), devices)
-            with fleet.running(pathlib.Path(arguments.keep or scratch, f"fleet-{devices}")):
+            fleet = Fleet(pathlib.Path(scratch, "net"), devices, arguments.days)
+            with fleet.running(pathlib.Path(arguments.keep or scratch, fleet.name)):
                 Walk(fleet).run()
                 problems += routes.problems(fleet.get("/openapi.json"), fleet.log.requests)
             fleets.append(fleet)

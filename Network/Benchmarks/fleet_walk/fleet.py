@@ -1,4 +1,4 @@
-"""A network of one authority, in which one owner has home systems with a year of readings."""
+"""A network of one authority, in which one owner has home systems with a history of readings."""
 
 import contextlib
 import datetime
@@ -16,7 +16,7 @@ from typing import Any
 from harness import processes  # type: ignore[import-not-found]
 from harness.vendor_cloud import VendorCloud  # type: ignore[import-not-found]
 
-from fleet_walk.client import TIMEOUT, Client, Log
+from fleet_walk.client import TIMEOUT, Client, Log, Timing
 
 ACCOUNTS = {
     "initiative": "A1", "developer": "A2", "buyer": "A3", "auditor": "A4", "metering-operator": "A5", "registry": "A6",
@@ -24,7 +24,7 @@ ACCOUNTS = {
 }
 PASSWORD = "correct horse battery staple"
 TODAY = datetime.date.today()
-#: The year of the readings. The walk adds some for the days before it, and for the day after it.
+#: The history ends with this year. The walk adds readings for days before the history, and for the day after it.
 #: That day's month must be over, or its registry certificate is not due.
 YEAR = (TODAY - datetime.timedelta(33)).year - 1
 
@@ -46,9 +46,17 @@ def reading_table(numbers: range, start: datetime.date, end: datetime.date, dail
 
 
 class Fleet:
-    def __init__(self, folder: pathlib.Path, devices: int) -> None:
+    def __init__(self, folder: pathlib.Path, devices: int, days: int | None) -> None:
+        """Without `days` of daily readings, the history is twelve monthly ones."""
         self.folder = folder
         self.devices = devices
+        #: Where the history's readings start and end.
+        self.bounds = [datetime.date(YEAR + month // 12, month % 12 + 1, 1) for month in range(13)]
+        if days:
+            self.bounds = [self.bounds[-1] - datetime.timedelta(ago) for ago in range(days, -1, -1)]
+        #: The last year without readings before the history.
+        self.earlier_year = self.bounds[0].year - 1
+        self.name = f"fleet-{devices}-{YEAR}-{days or 'monthly'}"
         self.log = Log()
         self.ports: dict[str, int] = {name: processes.free_port() for name in ("public", "member", "portal")}
         self.config = folder / "node-0" / "node.json"
@@ -86,14 +94,27 @@ class Fleet:
         settings["node"]["portal"] |= {"sponsor": ACCOUNTS["initiative"], "mail": str(sendmail), "webhooks": "any"}
         self.config.write_text(json.dumps(settings))
         self.cloud.write_override(self.config.parent / "portal" / "connectors")
-        command = [os.environ["DREC"], "node", "run", "--config", str(self.config), "--log-level", "error"]
-        self.node = processes.start(command, stdout=subprocess.DEVNULL)
+        self.start()
         try:
             processes.poll("the node is ready", self.is_ready, TIMEOUT)
             yield
         finally:
-            self.node.terminate()
-            self.node.wait(TIMEOUT)
+            self.stop()
+
+    def start(self) -> None:
+        command = [os.environ["DREC"], "node", "run", "--config", str(self.config), "--log-level", "error"]
+        self.node = processes.start(command, stdout=subprocess.DEVNULL)
+
+    def stop(self) -> None:
+        self.node.terminate()
+        self.node.wait(TIMEOUT)
+
+    def restart(self) -> None:
+        self.stop()
+        began = time.monotonic()
+        self.start()
+        processes.poll("the node is ready", self.is_ready, TIMEOUT)
+        self.log.timings["node: from its restart until it is ready"] = Timing(total=time.monotonic() - began)
 
     def is_ready(self) -> bool:
         if self.node.poll() is not None:
@@ -113,13 +134,16 @@ class Fleet:
         job = program.send("POST", "/v1/acting/A2/devices", device_table(range(self.devices)), "text/csv").json
         if job["recorded"] != self.devices:
             raise SystemExit(f"The devices were not registered: {job}")
-        months = [datetime.date(YEAR + month // 12, month % 12 + 1, 1) for month in range(13)]
         path = self.folder / "readings.csv"
-        for start, end in itertools.pairwise(months):
+        for start, end in itertools.pairwise(self.bounds):
             path.write_text(reading_table(range(self.devices), start, end))
             self.run("readings", "submit", str(path), by="developer")
         self.log = Log()
         print(f"{self.devices} devices with their readings: {time.monotonic() - began:.0f} s", flush=True)
+
+    def earlier_day(self, number: int) -> tuple[datetime.date, datetime.date]:
+        """The start and end of a day that has no readings yet."""
+        return datetime.date(self.earlier_year, 12, number), datetime.date(self.earlier_year, 12, number + 1)
 
     def key(self, role: str) -> str:
         return str(self.folder / "keys" / f"{role}.key")

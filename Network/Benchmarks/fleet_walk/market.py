@@ -14,6 +14,13 @@ def invoice() -> dict[str, str]:
     return {"invoiceNumber": secrets.token_hex(4), "address": "Kisumu", "bank": "KCB"}
 
 
+def time_market(fleet: Fleet, buyer: Client, page: str, when: str) -> int:
+    """Returns the kWh that the page offers. A large market may lag, but one page's listing waits for the update."""
+    for url in ("/my/market", f"/my/market?page={page}"):
+        buyer.send("GET", url, step=when).find("Homes")
+    return int(fleet.get(f"/v1/pages/{page}")["availableKilowattHours"])
+
+
 def walk_facility(owner: Client, program: Client, reviewer: Client, devices: str) -> None:
     """A plant joins the devices, and once it is approved, its MWh is requested by token."""
     acting = f"/v1/acting/{ACCOUNTS['developer']}"

@@ -11,7 +11,7 @@ from fleet_walk.administration import Administration
 from fleet_walk.aggregator import walk_aggregator
 from fleet_walk.client import TIMEOUT, Client, Reply, WalkError, multipart, shape
 from fleet_walk.fleet import ACCOUNTS, PASSWORD, TODAY, YEAR, Fleet, device_table, reading_table
-from fleet_walk.market import invoice, walk_facility, walk_market
+from fleet_walk.market import invoice, time_market, walk_facility, walk_market
 
 #: The most devices of a page, papers, a reservation or a recall.
 PART_LIMIT = 10_000
@@ -24,11 +24,6 @@ PROGRAMMES = (
     "9,KE-SREC,Attested homes,Evident,KEN,,,true,spot,monthly\n"
 )
 CLAIM = {"beneficiary": "Acme", "location": "KEN", "purpose": "Office", "period": str(YEAR)}
-
-
-def earlier_day(number: int) -> tuple[datetime.date, datetime.date]:
-    """The start and end of a day that has no readings yet."""
-    return datetime.date(YEAR - 1, 12, number), datetime.date(YEAR - 1, 12, number + 1)
 
 
 def wait_for(user: Client, url: str, while_showing: str = 'http-equiv="refresh"') -> Reply:
@@ -73,7 +68,7 @@ class Walk:
             self.forward_sales, self.reservations, self.certificates, self.reports, self.inspection, self.recall,
             self.attestations, self.facility, self.aggregator, administration.notifications, administration.logins,
             administration.new_accounts, administration.oversight, self.platform, self.inboxes, self.clients,
-            self.links, self.public_pages, self.sites, self.closing, self.screen,
+            self.links, self.public_pages, self.suspension, self.restart, self.sites, self.closing, self.screen,
         )
         for step in steps:
             began = time.monotonic()
@@ -108,14 +103,14 @@ class Walk:
         program.get("/v1/acting/A2/devices/home-77")
 
     def readings(self) -> None:
-        table = reading_table(range(self.fleet.devices), *earlier_day(1))
+        table = reading_table(range(self.fleet.devices), *self.fleet.earlier_day(1))
         job = self.owner.send("POST", "/my/upload", *multipart({}, {"file": table})).path
         self.owner.post(job)
         wait_for(self.owner, job).find("<h2>Done")
-        day = str(earlier_day(2)[0])
+        day = str(self.fleet.earlier_day(2)[0])
         self.owner.post("/my/readings", **{"device": "home-7", "from": day, "to": day, "energy": "0.3"})
         # Its first row names no device.
-        table = reading_table(range(-1, self.size), *earlier_day(3))
+        table = reading_table(range(-1, self.size), *self.fleet.earlier_day(3))
         job = self.owner.send("POST", "/my/upload", *multipart({}, {"file": table})).path
         for name in ("refused", "devices", "changes"):
             self.owner.get(f"{job}/{name}.csv")
@@ -128,8 +123,8 @@ class Walk:
     def held_readings(self) -> None:
         """Each held device takes an entry of its own, so these are a thousandth of a large fleet."""
         for month in (9, 10):
-            period = (datetime.date(YEAR - 1, month, 1), datetime.date(YEAR - 1, month, 8))
-            table = reading_table(range(max(5, self.size // 200)), *period, daily_wh=900)
+            start, end = (datetime.date(self.fleet.earlier_year, month, day) for day in (1, 8))
+            table = reading_table(range(max(5, self.size // 200)), start, end, daily_wh=900)
             self.programs["developer"].send("POST", "/v1/acting/A2/reads", table, "text/csv").find('"refused":0')
         review = self.auditor.get("/my/reviews").find(r"/my/reviews/\d+")
         self.auditor.get(review)
@@ -160,8 +155,10 @@ class Walk:
         self.auditor.post(case.path, do="document-send", thread=case.number, note="Noted")
 
     def spot_sales(self) -> None:
-        wish = {"page": self.pages[0], "kilowattHours": str(10 * self.size), "billing": "Acme"}
-        self.buyer.post("/my/basket", add=self.pages[0], amount=str(self.size / 100))
+        # In a short history, each of the two sales takes a third of the page's energy.
+        amount = min(10, (self.fleet.bounds[-1] - self.fleet.bounds[0]).days // 10) * self.size
+        wish = {"page": self.pages[0], "kilowattHours": str(amount), "billing": "Acme"}
+        self.buyer.post("/my/basket", add=self.pages[0], amount=f"{amount / 1000:.2f}")
         self.buyer.get("/my/basket")
         first = self.buyer.post("/my/sales", do="sale-request", **wish)
         self.owner.get(first.path)
@@ -214,7 +211,8 @@ class Walk:
         self.buyer.get(f"/my/statements/sheet?of={receipt.number}")
         self.buyer.get("/my/sent/" + self.fleet.get("/v1/transactions?limit=1")["items"][0]["id"])
         for route in ("transfers", "trades"):
-            self.act("developer", route, to="A3", kilowattHours=amount)
+            # The buyer's claim needs this vintage, and a long history has older ones.
+            self.act("developer", route, to="A3", kilowattHours=amount, vintage=str(YEAR))
         self.act("buyer", "redemptions", kilowattHours=amount, **CLAIM)
         order = {"deed": "transfer", "to": "A3", "share": "25"}
         self.owner.get("/my/orders/review?" + urllib.parse.urlencode(order))
@@ -259,8 +257,6 @@ class Walk:
         self.public.append(f"/recalls/{page.number}")
         other = self.act("auditor", "recall-open", devices=self.parts[8], note="False")
         self.act("auditor", "recall-dismiss", recall=other, note="A mistake")
-        self.act("initiative", "device-suspend", device="D7", reason="duplicate", note="Twice")
-        self.act("initiative", "device-reinstate", device="D7")
 
     def attestations(self) -> None:
         run = self.fleet.run
@@ -318,7 +314,7 @@ class Walk:
         header, row = device_table(range(count + 2, count + 3)).splitlines()
         program.call("/api/device", **dict(zip(header.split(","), row.split(","))))
         program.call(f"/api/device/home-{count + 2}", "PATCH", projectName="Coast")
-        start, end = (f"{day}T00:00:00.000Z" for day in earlier_day(4))
+        start, end = (f"{day}T00:00:00.000Z" for day in self.fleet.earlier_day(4))
         for route in ("new/home-77", "home-78"):
             reads = [{"starttimestamp": start, "endtimestamp": end, "value": 300}]
             program.call(f"/api/meter-reads/{route}", type="History", unit="Wh", reads=reads)
@@ -356,6 +352,24 @@ class Walk:
         urls = ["/", "/manual", "/search?q=homes", "/find?country=KEN", "/accounts/A2", *self.public]
         urls += [f"/redemptions/{number}" for number in (*statements, ",".join(statements))]
         follow_links(self.fleet.client("visitor"), urls, "/(?!my|v1/|log/)")
+
+    def suspension(self) -> None:
+        """The device has certificates for sale, so the market must count its page again."""
+        page, device = self.pages[5], f"D{6 * self.size}"
+        before = time_market(self.fleet, self.buyer, page, "before a suspension")
+        self.act("initiative", "device-suspend", device=device, reason="duplicate", note="Twice")
+        during = time_market(self.fleet, self.buyer, page, "after a suspension")
+        self.act("initiative", "device-reinstate", device=device)
+        after = time_market(self.fleet, self.buyer, page, "after a reinstatement")
+        if not during < before == after:
+            raise WalkError(f"The page offers {before}, {during} and {after} kWh around a suspension.")
+
+    def restart(self) -> None:
+        before = self.fleet.get(f"/v1/pages/{self.pages[5]}")["availableKilowattHours"]
+        self.fleet.restart()
+        after = time_market(self.fleet, self.buyer, self.pages[5], "after a restart")
+        if after != before:
+            raise WalkError(f"The page offers {before} kWh before a restart, and {after} after it.")
 
     def sites(self) -> None:
         cloud = self.fleet.cloud
