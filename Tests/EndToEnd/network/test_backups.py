@@ -54,6 +54,25 @@ class BackupTests(PortalNetwork):
             )
         self.assertEqual([path for path in (backup, *files.values(), *keys) if path.stat().st_mode & 0o077], [])
 
+    def test_only_the_oldest_backups_of_this_node_are_deleted(self):
+        os.mkdir(self.path("daily"))
+        recent = self.back_up("daily/recent")
+        manifest = json.loads((recent / "backup.json").read_text())
+        changes = {
+            "the oldest": {},
+            "with a note": {},
+            "other network": {"network": "00"},
+            "other node": {"keys": [{"path": "keys/tls.key", "sha256": "00"}]},
+            "longer chain": {"height": 10**9},
+        }
+        for name, change in changes.items():
+            copy = shutil.copytree(recent, recent.parent / name)
+            (copy / "backup.json").write_text(json.dumps({**manifest, "time": "2020-01-01T00:00:00Z", **change}))
+        (recent.parent / "with a note/note.txt").write_text("Keep this")
+        self.back_up("daily/new", "--keep", "2")
+        self.assertEqual(set(os.listdir(recent.parent)), {"new", "recent", *changes} - {"the oldest"})
+        self.drec("node", "backup", self.path("none"), "--config", self.config, "--keep", "0", code=USAGE)
+
     def test_wrong_directories_are_refused(self):
         self.drec("node", "backup", self.folder, "--config", self.config, code=FAILED, says="already exists")
         self.drec(

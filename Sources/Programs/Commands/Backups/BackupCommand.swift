@@ -18,8 +18,14 @@ struct BackupCommand: AsyncParsableCommand {
     @Option(help: "Configuration file, JSON.") var config: String
     @Option(help: "Also copy the node's keys into this directory, which backups can share.")
     var keys: String?
+    @Option(help: "Keep this many of the node's backups in the parent directory; delete the rest.")
+    var keep: Int?
     @Flag(help: "Also execute the copied chain again and compare all tables.") var replay = false
     @Flag(help: "Print JSON.") var json = false
+
+    func validate() throws {
+        if let keep, keep < 1 { throw ValidationError("--keep: name at least 1") }
+    }
 
     func run() async throws {
         let target = URL(fileURLWithPath: directory).standardizedFileURL.path
@@ -47,6 +53,10 @@ struct BackupCommand: AsyncParsableCommand {
         if let problems = manifest.problems {
             throw ClientFailure.failed(
                 "\(problems.joined(separator: "; ")). The rest is saved. Keep your older backups")
+        }
+        guard let keep else { return }
+        for path in try OldBackups.delete(beside: target, manifest, keeping: keep) where !json {
+            Output.line("\(path): deleted")
         }
     }
 
