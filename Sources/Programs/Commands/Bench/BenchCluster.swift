@@ -22,6 +22,7 @@ final class BenchCluster: Sendable {
 
     let folder: String
     let link: Link
+    private let program: URL?
     private let nodes: [LocalNode]
     private let processes = Mutex<[Process]>([])
 
@@ -34,7 +35,8 @@ final class BenchCluster: Sendable {
         processes.withLock { $0.filter(\.isRunning).map(\.processIdentifier) }
     }
 
-    init(in folder: String, firstPort port: Int) throws {
+    init(in folder: String, firstPort port: Int, program: String?) throws {
+        self.program = program.map { URL(filePath: $0) } ?? Bundle.main.executableURL
         self.folder = folder
         link = Link(publicPort: port, memberPort: port + 4)
         try Data(BenchCluster.programmes.utf8).write(
@@ -115,13 +117,14 @@ final class BenchCluster: Sendable {
         }
     }
 
-    /// Starts this program again, with both of its streams going to a file.
+    /// Starts the measured program, with both of its streams going to a file.
     func start(_ arguments: [String], log: String, over link: Link? = nil) throws -> Process {
         try Data().write(to: URL(fileURLWithPath: log))
         let output = try FileHandle(forWritingTo: URL(fileURLWithPath: log))
         defer { try? output.close() }
         let process = Process()
-        (process.executableURL, process.arguments) = (Bundle.main.executableURL, arguments)
+        process.executableURL = program
+        process.arguments = arguments
         var environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("DREC_") }
         environment["DREC_PUBLIC"] = "http://127.0.0.1:\((link ?? self.link).publicPort)"
         environment["DREC_MEMBER"] = "http://127.0.0.1:\((link ?? self.link).memberPort)"

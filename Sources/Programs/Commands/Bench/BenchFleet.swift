@@ -11,9 +11,13 @@ struct BenchFleet {
         var postgreSQL: Double?
     }
 
+    static let serialFactor: Int = 618_033_989
+    static let serialModulus: Int = 1_000_000_007
     /// 1 January 2023.
     private static let firstDay: UInt64 = 1_672_531_200
     private static let registration = "registration, profiles on all nodes"
+    /// So each batch has a refused row.
+    private static let rowsPerFault: Int = 4_000
     private static let devicesPerPaper: Int = 10_000
 
     private let devices: Int
@@ -35,18 +39,18 @@ struct BenchFleet {
         ]
     }
 
-    /// Has PostgreSQL import the first three daily files, while the nodes are still idle.
+    /// Has PostgreSQL import the next three daily files after the same history.
     mutating func compareWithPostgreSQL() throws {
         guard let database = BenchPostgreSQL() else {
             return Output.line("PostgreSQL is not installed, so nothing is compared with it.")
         }
         var writer: BenchFleet = self
-        let rate: Double = try database.measure(devices: devices, days: 3) {
-            try writer.writeReadings(days: 1)
+        let rate: Double = try database.measure(devices: devices, history: days, days: 3) {
+            try writer.writeReadings(days: 1, withFaults: true)
             return writer.file
         }
         baselines.postgreSQL = rate
-        Output.line("PostgreSQL with four copies, daily file   \(Int(rate))/s")
+        Output.line("PostgreSQL with four copies, daily file\(remark)   \(Int(rate))/s")
     }
 
     /// Registers the fleet. With a distant link its middle half goes over that, so that both links
@@ -78,7 +82,7 @@ struct BenchFleet {
             // Ten rooftops in each hundredth of a degree.
             let place = number / 10
             let (north, west) = (3_300 + place % 997, 7_900 + place / 997)
-            return "A-\(number),\(BenchFleet.degrees(north)),-\(BenchFleet.degrees(west)),"
+            return "\(Self.name(number)),\(BenchFleet.degrees(north)),-\(BenchFleet.degrees(west)),"
                 + "USA,ES100,TC120,\(3 + number % 7),2020-01-01,Roof \(number)"
         }
         return try await cluster.measure {
@@ -121,7 +125,8 @@ struct BenchFleet {
         try write("device,start,end,wh", rows: rows) { row in
             let start: UInt64 = Self.firstDay - 60 * UInt64(rows - row)
             let isDaylight: Bool = (14..<21).contains(start / 3_600 % 24)
-            return "A-0,\(Timestamp(start)),\(Timestamp(start + 60)),\(isDaylight ? "20.3" : "0")"
+            return "\(Self.name(0)),\(Timestamp(start)),"
+                + "\(Timestamp(start + 60)),\(isDaylight ? "20.3" : "0")"
         }
         let usage: BenchUsage = try await submit(expecting: "\(rows) accepted", cluster.link)
         report("all rows of one device", rows: rows, usage, cluster.link)
@@ -135,8 +140,37 @@ struct BenchFleet {
         report(title, rows: rows, try await submit(expecting: "\(rows) accepted", link), link)
     }
 
+    mutating func submitDailyFile(over link: BenchCluster.Link) async throws {
+        try writeReadings(days: 1, withFaults: true)
+        let usage: BenchUsage = try await cluster.measure {
+            try await $0.run(
+                ["readings", "submit", file] + owner, over: link, expecting: "\(devices) accepted",
+                code: 1)
+        }
+        report("daily file", rows: devices, usage, link)
+    }
+
+    /// One suspension anywhere makes the rules check each row's device.
+    func suspendSpareDevice() async throws {
+        _ = try await register(devices..<devices + 1, cluster.link)
+        try await cluster.run(
+            ["device", "suspend", "D\(devices + 1)", "--reason", "duplicate"] + cluster.initiative)
+    }
+
+    func measureSuspension() async throws {
+        let usage: BenchUsage = try await cluster.measure {
+            try await $0.run(
+                ["device", "suspend", "D\(devices)", "--reason", "duplicate"] + cluster.initiative)
+        }
+        let milliseconds: Int = .init(usage.nodeSeconds * 1_000)
+        Output.line("suspending a device\(remark)   all nodes \(milliseconds) ms")
+        try await cluster.run(["device", "reinstate", "D\(devices)"] + cluster.initiative)
+    }
+
     /// Submits the latest daily file once more.
-    func submitAgain(over link: BenchCluster.Link) async throws {
+    mutating func submitAgain(over link: BenchCluster.Link) async throws {
+        days -= 1
+        try writeReadings(days: 1)
         let usage = try await submit(expecting: "\(devices) already recorded", link)
         report("the same file again", rows: devices, usage, link)
     }
@@ -234,7 +268,9 @@ struct BenchFleet {
     }
 
     /// Day after day, as a platform exports them, and with fractions of a watt-hour.
-    private mutating func writeReadings(days count: Int, adding more: Int = 0, order: [Int]? = nil)
+    private mutating func writeReadings(
+        days count: Int, adding more: Int = 0, order: [Int]? = nil, withFaults: Bool = false
+    )
         throws
     {
         let (first, dates) = (days, (days...days + count).map(day))
@@ -243,9 +279,18 @@ struct BenchFleet {
             let number: Int = order?[row] ?? row % devices
             let step = 104_729 + number / 40_000
             let tenths = 60_000 + more + (number * 7_919 + (first + offset) * step) % 40_000
-            return "A-\(number),\(dates[offset]),\(dates[offset + 1]),\(tenths / 10).\(tenths % 10)"
+            let fault: String =
+                withFaults && row % Self.rowsPerFault == 0
+                ? "\(Self.name(number)),2022-06-01T00:00Z,2022-06-02T00:00Z,900000\n" : ""
+            return fault + "\(Self.name(number)),\(dates[offset]),\(dates[offset + 1]),"
+                + "\(tenths / 10).\(tenths % 10)"
         }
         days += count
+    }
+
+    /// Like a serial number, it does not sort as the devices' numbers do.
+    private static func name(_ number: Int) -> String {
+        "SN\(1_000_000_000 + number * serialFactor % serialModulus)"
     }
 
     private static func degrees(_ hundredths: Int) -> String {

@@ -33,6 +33,7 @@ struct BenchFleetCommand: AsyncParsableCommand {
     @Option(help: "Jobs to run (default: all).") var jobs: [Job] = Job.allCases
     @Option(help: "The first of the 12 ports that the nodes use.") var port = 18_080
     @Option(help: "Directory for the files.") var directory = NSTemporaryDirectory()
+    @Option(help: "Another build of drec, to run as the nodes and the client.") var program: String?
     @Flag(help: "Do not remove the files afterwards.") var keep = false
 
     func validate() throws {
@@ -75,7 +76,7 @@ struct BenchFleetCommand: AsyncParsableCommand {
             ledger: try await ledger.benchSparseReads(folder),
             sqlite: try BenchMachine.insertsPerSecond(ledger.devices, in: folder))
         Output.line("plain SQLite, the same rows   \(Int(rates.sqlite))/s")
-        let network = try BenchCluster(in: folder, firstPort: port)
+        let network = try BenchCluster(in: folder, firstPort: port, program: program)
         try await network.running {
             var fleet = try await BenchFleet(devices: devices, network, rates)
             let distant = delay > 0 ? [try await network.link(delayedBy: delay)] : []
@@ -87,21 +88,24 @@ struct BenchFleetCommand: AsyncParsableCommand {
         if jobs.contains(.postgresql) { try fleet.compareWithPostgreSQL() }
         try await fleet.register(over: links)
         try await fleet.approve()
+        try await fleet.suspendSpareDevice()
         try await submit(&fleet, over: links)
         if history > 0 {
             try await fleet.addHistory(days: history)
+            if jobs.contains(.postgresql) { try fleet.compareWithPostgreSQL() }
             try await submit(&fleet, over: links)
         }
         if jobs.contains(.oneDevice) { try await fleet.submitOneDevice() }
         if jobs.contains(.redeem) { try await fleet.redeem() }
         fleet.reportDisk()
+        try await fleet.measureSuspension()
         if jobs.contains(.attest) { try await fleet.attest(over: links) }
     }
 
     private func submit(_ fleet: inout BenchFleet, over links: [BenchCluster.Link]) async throws {
         for link in links {
             for _ in 0..<days where jobs.contains(where: { $0 != .attest && $0 != .tenDays }) {
-                try await fleet.submit("daily file", days: 1, over: link)
+                try await fleet.submitDailyFile(over: link)
             }
             if jobs.contains(.again) { try await fleet.submitAgain(over: link) }
             if jobs.contains(.refused) { try await fleet.submitRefused(over: link) }

@@ -20,9 +20,10 @@ struct BenchPostgreSQL {
     private static let job: String = """
         WITH valid AS (
             SELECT number, since, until, wh::integer FROM upload JOIN devices USING (name)
-            WHERE wh <= 9 * watts AND NOT EXISTS (
-                SELECT 1 FROM readings AS earlier WHERE earlier.number = devices.number
-                AND earlier.since < upload.until AND upload.since < earlier.until)
+            WHERE wh <= 9 * watts AND coalesce((
+                SELECT until FROM readings AS earlier
+                WHERE earlier.number = devices.number AND earlier.since < upload.until
+                ORDER BY since DESC LIMIT 1) <= upload.since, true)
         ), placed AS (
             INSERT INTO readings SELECT *, sum(wh) OVER (ORDER BY number) FROM valid
             RETURNING number, since, wh
@@ -50,7 +51,8 @@ struct BenchPostgreSQL {
     ///
     /// - Parameter file: writes the next daily file, and returns its path.
     /// - Returns: the median of the rows per second.
-    func measure(devices: Int, days: Int, file: () throws -> String) throws -> Double {
+    func measure(devices: Int, history: Int, days: Int, file: () throws -> String) throws -> Double
+    {
         try FileManager.default.createDirectory(
             atPath: folder, withIntermediateDirectories: false,
             attributes: [.posixPermissions: 0o700])
@@ -61,6 +63,7 @@ struct BenchPostgreSQL {
             try? FileManager.default.removeItem(atPath: folder)
         }
         try start(devices: devices)
+        try addHistory(days: history)
         var rates: [Double] = []
         for _ in 0..<days {
             try Task.checkCancellation()
@@ -82,10 +85,24 @@ struct BenchPostgreSQL {
             try startServer(copy)
         }
         let fleet: String = """
-            INSERT INTO devices SELECT n, 'A-' || n, 1000 * (3 + n % 7)
-            FROM generate_series(0, \(devices - 1)) AS n
+            INSERT INTO devices SELECT n,
+                'SN' || 1000000000 + n * \(BenchFleet.serialFactor) % \(BenchFleet.serialModulus),
+                1000 * (3 + n % 7)
+            FROM generate_series(0::bigint, \(devices - 1)) AS n
             """
         try sql([Self.schema, fleet, "ANALYZE"])
+    }
+
+    private func addHistory(days: Int) throws {
+        let history: String = """
+            INSERT INTO readings SELECT number, date '2023-01-01' + day, date '2023-01-02' + day,
+                8000, 0
+            FROM generate_series(0, \(days - 1)) AS day, devices ORDER BY day, number;
+            INSERT INTO months SELECT number, date_trunc('month', since), sum(wh)
+            FROM readings GROUP BY 1, 2
+            """
+        try sql([history])
+        try run("vacuumdb", ["--analyze", "postgres"])
     }
 
     /// Not by `pg_ctl`: `Process` would wait for the server that it leaves behind.
