@@ -46,7 +46,7 @@ struct DeviceChartTests {
         var gateway = try MemoryGateway.sample()
         gateway.issuances[DeviceID(1)] = IssuanceRecord(months: [], isComplete: false)
         let page = try await fetch("/devices/D1", from: gateway)
-        #expect(page.body.contains("Older issuance is only partly counted here"))
+        #expect(page.body.contains("Older redemptions are only partly counted here"))
     }
 
     @Test("A long history is drawn by month, and only its last months by day")

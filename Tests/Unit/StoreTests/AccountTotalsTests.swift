@@ -59,7 +59,7 @@ struct AccountTotalsTests {
         try tamper(
             directory.file(),
             """
-            DELETE FROM device_summary; DELETE FROM account_device; DELETE FROM read;
+            DELETE FROM device_summary; DELETE FROM account_device; DELETE FROM reading_run;
             DELETE FROM state WHERE substr(key, 1, 1) IN (x'05', x'08', x'0f')
             """)
         let totals = try totals()

@@ -46,8 +46,9 @@ struct AuditTests {
             ("entry", "UPDATE entry SET receipt = x'00' WHERE idx = 3"),
             ("entry", "DELETE FROM entry WHERE idx = 3"),
             ("block", "UPDATE block SET finalization = x'00' WHERE height = 3"),
-            ("read", "UPDATE read SET wh = wh + 1 WHERE device = 2"),
-            ("placement", "UPDATE placement SET length = length + 1 WHERE offset = 0"),
+            ("reading_run", "UPDATE reading_run SET readings = x'00'"),
+            ("placement_run", "UPDATE placement_run SET entry = entry + 1"),
+            ("placement_group", "UPDATE placement_group SET devices = 0"),
             ("account_entry", "INSERT INTO account_entry VALUES (2, 0 + 1)"),
             ("account_entry", "DELETE FROM account_entry WHERE account = 3"),
             ("lot_owner", "UPDATE lot_owner SET lots = lots + 1"),
@@ -86,7 +87,8 @@ struct AuditTests {
         try chain.store.close()
         try copy.store.close()
         for sql in [
-            "DELETE FROM read", "UPDATE placement SET length = 1", "DELETE FROM lot_owner",
+            "DELETE FROM reading_run", "UPDATE placement_run SET entry = 1",
+            "DELETE FROM lot_owner",
             "DELETE FROM account_entry", "INSERT INTO account_device VALUES (9, 9)",
             "UPDATE device_total SET wh = 7", "DELETE FROM total",
         ] { try tamper(directory.file(), sql) }
@@ -94,7 +96,7 @@ struct AuditTests {
             path: directory.file(), genesis: chain.genesis, creating: false)
         #expect(
             try store.differences(from: directory.file("copy")) == [
-                "read", "placement", "account_entry", "lot_owner", "account_device",
+                "reading_run", "placement_run", "account_entry", "lot_owner", "account_device",
                 "device_total", "total",
             ])
         let (before, after) = try store.rebuildReadModels(from: directory.file("copy"))

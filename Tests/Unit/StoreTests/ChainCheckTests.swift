@@ -4,8 +4,9 @@ import Merkle
 import Primitives
 import Replica
 import SampleNetworks
-import Store
 import Testing
+
+@testable import Store
 
 /// Looks through all of a chain.
 ///
@@ -104,11 +105,12 @@ struct ChainCheckTests {
             ("entry #3", "UPDATE entry SET height = 4 WHERE idx = 3"),
             ("entry #3", "DELETE FROM entry WHERE idx = 3"),
             ("entry #0", "UPDATE log_tile SET hashes = zeroblob(length(hashes))"),
-            ("reads of D2", "UPDATE read SET wh = wh + 1 WHERE device = 2"),
-            ("reads of D2", "DELETE FROM read WHERE device = 2"),
+            ("reads of D2", "UPDATE reading_run SET devices = devices & ~4"),
+            ("reads of D1", "DELETE FROM reading_run"),
+            ("a run of readings", "UPDATE reading_run SET readings = substr(readings, 2)"),
             ("reads of D1", "UPDATE device_total SET reads = 0 WHERE device = 1"),
-            ("energy of ", "UPDATE placement SET length = length + 1 WHERE offset = 0"),
-            ("energy of ", "DELETE FROM placement"),
+            ("energy of ", "UPDATE placement_run SET end = end + 1"),
+            ("energy of ", "DELETE FROM placement_run"),
             ("the total of issued", "UPDATE total SET value = value + 1 WHERE name = 'issued'"),
         ])
     func damaged(name: String, sql: String) throws {
@@ -122,5 +124,23 @@ struct ChainCheckTests {
         let found = try #require(try damage(of: store), "\(sql)")
         #expect("\(found) ".contains(name))
         try store.close()
+    }
+
+    @Test("A check goes on where it was saved, also in a copy of the file")
+    func resumed() async throws {
+        let directory = try Directory()
+        var network = SampleNetwork()
+        var chain = try StoredChain(path: directory.file(), genesis: network.genesis)
+        for batch in busyBatches(&network) { try chain.make(batch) }
+        var check = ChainCheck()
+        while check.place != .devices(after: 1) { try chain.store.readNow { try check.step($0) } }
+        try await chain.store.save(check)
+        try chain.store.copy(to: directory.file("copy"))
+        let copy = try ChainStore(
+            path: directory.file("copy"), genesis: chain.genesis, creating: false)
+        #expect(try await copy.savedCheck() == check)
+        while !check.isOver { try copy.readNow { try check.step($0) } }
+        try await copy.save(check)
+        #expect(try await copy.savedCheck() == ChainCheck())
     }
 }

@@ -73,28 +73,14 @@ struct IssuanceTests {
         #expect(records.allSatisfy { $0.months.isEmpty && $0.isComplete })
     }
 
-    @Test("A limit leaves out the oldest entries, and says so")
+    @Test("The limit on lots leaves out spending, says so, and cuts no issued energy")
     func limits() throws {
         var network = SampleNetwork()
         let batches = busyBatches(&network)
-        var entries = IssuanceLimits()
-        entries.entries = 1
-        var placements = IssuanceLimits()
-        placements.placements = 1
-        var own = IssuanceLimits()
-        own.own = 1
-        var lots = IssuanceLimits()
-        lots.lots = 1
-        for limits in [entries, placements, own, lots] {
-            let records = try answers(batches, network.genesis, limits)
-            // The newest entry of D1 has 300 Wh, that of D2 7 700 Wh.
-            #expect(records.map(\.isComplete) == [false, false, true])
-            #expect(records.map { $0.months.first?.issued } == [300, 7_700, nil])
-        }
-        var none = IssuanceLimits()
-        none.entries = 0
-        let records = try answers(batches, network.genesis, none)
+        var limits = IssuanceLimits()
+        limits.lots = 1
+        let records = try answers(batches, network.genesis, limits)
         #expect(records.map(\.isComplete) == [false, false, true])
-        #expect(records.allSatisfy { $0.months.isEmpty })
+        #expect(records.map { $0.months.first?.issued } == [1_950, 9_050, nil])
     }
 }

@@ -9,7 +9,7 @@ import SwiftProtobuf
 import Testing
 import Wire
 
-@Suite("Readings, which are stored by period")
+@Suite("Stored readings")
 struct ReadTableTests {
     private let directory: Directory
     private var network = SampleNetwork { $0.rules = 7 }
@@ -72,16 +72,7 @@ struct ReadTableTests {
         #expect(try energies() == [3_000, 9_000])
         try chain.store.copy(to: directory.file("copy"))
         try chain.store.close()
-        try tamper(
-            directory.file(),
-            """
-            CREATE TABLE old (
-                device, start, end, wh, kind, entry, row, PRIMARY KEY (device, start)
-            ) WITHOUT ROWID;
-            INSERT INTO old SELECT device, start, end, wh, kind, entry, row FROM read;
-            DROP TABLE read; DROP TABLE read_period; ALTER TABLE old RENAME TO read;
-            DELETE FROM grdb_migrations WHERE identifier = 'readings by period'
-            """)
+        try unpackHistory(of: directory.file())
         let store = try ChainStore(path: directory.file(), genesis: chain.genesis, creating: false)
         #expect(try store.differences(from: directory.file("copy")) == [])
         try store.close()

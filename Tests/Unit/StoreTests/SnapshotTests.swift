@@ -97,8 +97,8 @@ struct SnapshotTests {
         // State and tree row by row; what is gone is history alone.
         #expect(
             try other.store.differences(from: directory.file()) == [
-                "log_tile", "entry", "block", "read", "placement", "account_entry",
-                "device_total", "total", "posting", "source_run", "tally", "read_period",
+                "log_tile", "entry", "block", "reading_run", "placement_run", "account_entry",
+                "device_total", "total", "posting", "source_run", "tally", "placement_group",
             ])
         let (totals, before) = try (
             other.store.readNow { try $0.totals(height: Height(0)) },
@@ -198,8 +198,8 @@ struct SnapshotTests {
         #expect(root == other.replica.head.frontier.root)
         #expect(
             try other.store.differences(from: directory.file()) == [
-                "log_tile", "entry", "block", "read", "placement", "account_entry",
-                "device_total", "total", "posting", "source_run", "tally", "read_period",
+                "log_tile", "entry", "block", "reading_run", "placement_run", "account_entry",
+                "device_total", "total", "posting", "source_run", "tally", "placement_group",
             ])
         try chain.store.close()
         try other.store.close()

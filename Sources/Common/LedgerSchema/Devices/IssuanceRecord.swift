@@ -37,13 +37,7 @@ package struct IssuanceRecord: Sendable, Equatable {
 
 /// How much work one answer about issuance may be.
 package struct IssuanceLimits: Sendable {
-    /// Entries with reads of the device, the newest first.
-    package var entries = 1_000
-    /// Placements among which those of the device are looked for.
-    package var placements: UInt64 = 500_000
-    /// Placements of the device.
-    package var own = 20_000
-    /// Lots that are looked up for them: energy may lie in a lot for each kWh.
+    /// Lots that are looked up: energy may lie in a lot for each kWh.
     package var lots = 5_000
 
     package init() {}

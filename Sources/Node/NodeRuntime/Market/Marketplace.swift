@@ -30,7 +30,7 @@ actor Marketplace {
     private var refreshed: (logSize: UInt64, validUntil: UInt64)?
     private var offersRead: UInt64?
     private let documentLock: AsyncLock = AsyncLock()
-    private let stockLock: AsyncLock = AsyncLock()
+    private var stockLocks: [AccountID: AsyncLock] = [:]
 
     init(_ vault: DocumentVault) { self.vault = vault }
 
@@ -152,7 +152,9 @@ actor Marketplace {
                 && stocks[seller]?.isCurrent(history: end, changes, at: now) == true
         }
         for (seller, end) in ends where !isCurrent(seller, end) {
-            try await stockLock.run { if !isCurrent(seller, end) { try await update(seller) } }
+            let lock: AsyncLock = stockLocks[seller, default: AsyncLock()]
+            stockLocks[seller] = lock
+            try await lock.run { if !isCurrent(seller, end) { try await update(seller) } }
         }
     }
 

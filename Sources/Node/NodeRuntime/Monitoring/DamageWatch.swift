@@ -16,6 +16,8 @@ package struct DamageWatch: Service {
     private static let shortestRest = Duration.milliseconds(10)
     /// Between two times that all is looked through.
     private static let pause = Duration.seconds(600)
+    /// A check that takes longer goes on after a restart.
+    private static let saveInterval: Duration = .seconds(60)
     private static let nameInterval = Duration.seconds(10)
 
     private let store: ChainStore
@@ -50,7 +52,9 @@ package struct DamageWatch: Service {
     }
 
     private func lookThrough() async {
-        var check = ChainCheck()
+        var check: ChainCheck = (try? await store.savedCheck()) ?? ChainCheck()
+        var isSaved: Bool = check != ChainCheck()
+        var nextSave: ContinuousClock.Instant = .now + Self.saveInterval
         var looks = 0
         while !Task.isCancelled {
             let started = ContinuousClock.now
@@ -68,9 +72,18 @@ package struct DamageWatch: Service {
                 looks < DamageWatch.firstLooks
                 ? DamageWatch.firstRestFactor : DamageWatch.restFactor
             let rest = (ContinuousClock.now - started) * factor
+            if check.isOver ? isSaved : started >= nextSave {
+                // A failure only repeats some work after a restart.
+                try? await store.save(check)
+                isSaved = !check.isOver
+                nextSave = .now + Self.saveInterval
+            }
             try? await Task.sleep(
                 for: check.isOver ? DamageWatch.pause : max(rest, DamageWatch.shortestRest))
-            if check.isOver { check = ChainCheck() }
+            if check.isOver {
+                check = ChainCheck()
+                nextSave = .now + Self.saveInterval
+            }
         }
     }
 

@@ -72,11 +72,9 @@ extension ChainAccess {
     package func reads(
         of device: DeviceID, before: Timestamp?, limit: Int
     ) throws -> [ReadRecord] {
-        let end = Int64(before.map { min($0.rawValue, maximumRow) } ?? maximumRow)
-        return try Row.fetchAll(
-            db.cachedStatement(sql: ReadTable.startedBy + " LIMIT ?3"),
-            arguments: [device.sql, end - 1, limit]
-        ).map { readRecord($0) }
+        try Array(
+            readings(of: device, starting: 0..<(before?.rawValue ?? .max), .latestFirst).prefix(
+                limit))
     }
 
     func readRecord(_ row: Row) -> ReadRecord {

@@ -66,29 +66,17 @@ extension ChainAccess {
     private func recordReads(
         of applied: AppliedTransaction, totals: inout TotalChanges
     ) throws {
-        var rows: RowInserts = RowInserts(.read, self)
-        var periods: RowInserts = RowInserts(.readPeriod, self)
+        var readings: [ReadRecord] = []
+        readings.reserveCapacity(applied.windows.count)
         var sums: [DeviceSum] = []
-        var latestPeriod: UInt64?
         // A baseline has no window, and so nothing that a query could ask for.
         for (row, window) in applied.windows.enumerated() where window.start < window.end {
-            let period: UInt64 = window.start.rawValue / ReadTable.periodSeconds
-            try rows.add([
-                period, window.device.rawValue, window.start.rawValue, window.end.rawValue,
-                window.energy.rawValue, UInt64(window.kind.rawValue), applied.index.rawValue,
-                UInt64(row),
-            ])
-            if sums.last?.key != window.device {
-                sums.append((window.device, (0, 0)))
-                latestPeriod = nil
-            }
-            if period != latestPeriod { try periods.add([window.device.rawValue, period]) }
-            latestPeriod = period
+            readings.append(ReadRecord(window: window, entry: applied.index, row: UInt32(row)))
+            if sums.last?.key != window.device { sums.append((window.device, (0, 0))) }
             sums[sums.count - 1].value.wh += window.energy.rawValue
             sums[sums.count - 1].value.reads += 1
         }
-        try rows.finish()
-        try periods.finish()
+        try insert(readings)
         totals.add("reads", sums.reduce(0) { $0 + $1.value.reads })
         try add(sums)
     }
@@ -107,19 +95,20 @@ extension ChainAccess {
     ) throws {
         let reads = applied.transaction.reads
         guard !applied.placements.isEmpty else { return }
-        var rows = RowInserts(.placement, self)
         var issued: UInt64 = 0
-        for placement in applied.firstPlacements {
-            guard reads.indices.contains(Int(placement.readIndex)) else { continue }
-            try rows.add([
-                placement.series.project.rawValue, UInt64(placement.series.vintage),
-                placement.offset, placement.length,
-                reads[Int(placement.readIndex)].device.rawValue, placement.start.rawValue,
-                applied.index.rawValue,
-            ])
-            issued += placement.length
+        for (series, placements) in Dictionary(grouping: applied.firstPlacements, by: { $0.series })
+        {
+            var writer: PlacementWriter = .init(series, self)
+            for placement in placements.sorted(by: { $0.offset < $1.offset }) {
+                guard reads.indices.contains(Int(placement.readIndex)) else { continue }
+                try writer.add(
+                    PlacementRow(
+                        offset: placement.offset, length: placement.length, entry: applied.index,
+                        device: reads[Int(placement.readIndex)].device.sql, start: placement.start))
+                issued += placement.length
+            }
+            try writer.finish()
         }
-        try rows.finish()
         totals.add("issued", issued)
     }
 

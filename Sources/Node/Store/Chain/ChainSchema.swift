@@ -4,7 +4,9 @@ import Wire
 
 /// The tables of `chain.sqlite`. A new version adds a migration; none is ever edited.
 enum ChainSchema {
-    static var migrator: DatabaseMigrator {
+    static var migrator: DatabaseMigrator { migrator(HistoryMigration()) }
+
+    static func migrator(_ history: HistoryMigration) -> DatabaseMigrator {
         var migrator = DatabaseMigrator()
         migrator.registerMigration("1: chain, log, state, read models") { db in
             for statement in tables { try db.execute(sql: statement) }
@@ -13,9 +15,7 @@ enum ChainSchema {
             db in
             for statement in second { try db.execute(sql: statement) }
         }
-        // Newer than those that follow, but they use today's queries.
-        migrator.registerMigration("readings by period", migrate: ReadTable.migrate)
-        migrator.registerMigration("groups") { try $0.execute(sql: StoredLeaves.groupTable) }
+        addLayouts(history, to: &migrator)
         migrator.registerMigration("totals by status") { db in
             try sumSeries(ChainAccess(db), [.active, .redeemed, .retired])
         }
@@ -59,6 +59,18 @@ enum ChainSchema {
         }
         addLater(to: &migrator)
         return migrator
+    }
+
+    /// These are newer than the migrations that follow them, but those use today's queries.
+    private static func addLayouts(_ history: HistoryMigration, to migrator: inout DatabaseMigrator)
+    {
+        migrator.registerMigration("readings by period", migrate: HistoryMigration.orderByPeriod)
+        migrator.registerMigration("groups") { try $0.execute(sql: StoredLeaves.groupTable) }
+        // Recorded on its own, so that an older program refuses a file that is partly converted.
+        migrator.registerMigration("tables of runs") {
+            try $0.execute(sql: ReadingRun.table + ";" + PlacementRun.tables)
+        }
+        migrator.registerMigration("readings as runs") { try history.run($0) }
     }
 
     private static func addLater(to migrator: inout DatabaseMigrator) {
@@ -141,7 +153,7 @@ enum ChainSchema {
         try db.execute(sql: "DELETE FROM meta WHERE name = 'depth'")
     }
 
-    /// Where evidence stands now; "placement" keeps where energy was first.
+    /// Where evidence stands now; `placement_run` keeps where energy was first.
     private static let standing = """
         CREATE TABLE standing (
             project INTEGER NOT NULL, vintage INTEGER NOT NULL, offset INTEGER NOT NULL,
@@ -211,10 +223,11 @@ enum ChainSchema {
 
     /// Read models: what queries need beyond chain, log and state.
     static let readModels = [
-        "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
+        "reading_run", "placement_run", "account_entry", "lot_owner", "lot_status",
+        "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
         "name", "standing", "registry_retirement", "suspect", "serial", "double_claim",
-        "freeze", "cancellation", "footprint", "account_sum", "device_summary", "read_period",
+        "freeze", "cancellation", "footprint", "account_sum", "device_summary", "placement_group",
         "suspended_run",
     ]
 

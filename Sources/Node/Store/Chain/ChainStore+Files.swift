@@ -10,8 +10,12 @@ extension ChainStore {
             let attributes = try? FileManager.default.attributesOfItem(atPath: pool.path + suffix)
             return sum + ((attributes?[.size] as? NSNumber)?.uint64Value ?? 0)
         }
-        let system = try? FileManager.default.attributesOfFileSystem(forPath: pool.path)
-        return (bytes, (system?[.systemFreeSize] as? NSNumber)?.uint64Value)
+        return (bytes, Self.freeBytes(at: pool.path))
+    }
+
+    static func freeBytes(at path: String) -> UInt64? {
+        let system = try? FileManager.default.attributesOfFileSystem(forPath: path)
+        return (system?[.systemFreeSize] as? NSNumber)?.uint64Value
     }
 
     /// Whether the file was renamed or deleted since it was opened: what is written now is gone

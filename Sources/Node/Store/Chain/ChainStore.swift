@@ -26,9 +26,11 @@ package struct ChainStore: Sendable {
     ///   - genesis: the network's founding document.
     ///   - creating: whether the file must not exist yet and is founded here, or must exist.
     ///   - durable: false only for copies that can be made again.
+    ///   - progress: gets the percentage that a long migration has done.
     /// - Throws: ``StoreError``.
     package init(
-        path: String, genesis: GenesisDocument, creating: Bool, durable: Bool = true
+        path: String, genesis: GenesisDocument, creating: Bool, durable: Bool = true,
+        progress: @escaping @Sendable (Int) -> Void = { _ in }
     ) throws {
         let exists = FileManager.default.fileExists(atPath: path)
         isDurable = durable
@@ -43,7 +45,8 @@ package struct ChainStore: Sendable {
             pool = try DatabasePool(path: path, configuration: ChainStore.configuration())
             try ChainSchema.requireKnown(pool)
             try ChainStore.setDurability(durable ? .full : .off, of: pool)
-            try ChainSchema.migrator.migrate(pool)
+            try pool.read { try HistoryMigration.requireSpace($0, free: Self.freeBytes(at: path)) }
+            try ChainSchema.migrator(HistoryMigration(progress: progress)).migrate(pool)
             let network = try pool.read { db in try db.meta("network") }
             guard network == Data(genesis.hash.bytes) else { throw StoreError.otherNetwork }
             base = try pool.read { db in try ChainAccess(db).base() }

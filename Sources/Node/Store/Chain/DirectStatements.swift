@@ -60,12 +60,15 @@ enum DirectSQL: Int, CaseIterable {
     case stateValue, lastLeaf, firstLeaf, leavesUp, leavesDown, setLeaf, removeLeaf
     case groupValue, lastGroup, groupsUp, groupsDown, setGroup, removeGroup
     case bucket, setBucket, removeBucket, bucketRoots
-    case entryIndex, entries, insertEntry, recordedRead
+    case entryIndex, entries, insertEntry
     case insertBlock, tile, setTile, lineageEntry
     case insertAccountEntry, deviceTotal, addTotal
     case addOwned, takeOwned, forgetOwned, addInStatus, takeInStatus, forgetInStatus
     case addAccountSum, forgetAccountSum, accountSums, deviceSummaries
     case profileOwner, addProfileRoot
+    case readingRun, firstReadingRun, lastReadingRun, insertReadingRun, setReadings
+    case setReadingsAndDevices, placementRun, countPlacementRuns, insertPlacementRun
+    case placementGroups, seriesOfGroup, insertPlacementGroup, standingPlacements
 
     var text: String {
         switch self {
@@ -96,7 +99,7 @@ enum DirectSQL: Int, CaseIterable {
             INSERT INTO total VALUES (?1, ?2)
             ON CONFLICT (name) DO UPDATE SET value = value + excluded.value
             """
-        case .recordedRead: "SELECT end, wh, entry FROM read WHERE \(ReadTable.key)"
+
         case .bucketRoots: "SELECT place, root, length(entries) FROM bucket ORDER BY place"
         case .insertAccountEntry: "INSERT OR IGNORE INTO account_entry VALUES (?1, ?2)"
         case .deviceTotal: "SELECT wh, reads FROM device_total WHERE device = ?1"
@@ -149,6 +152,50 @@ enum DirectSQL: Int, CaseIterable {
         case .setGroup:
             "INSERT INTO state_group VALUES (?1, ?2) ON CONFLICT DO UPDATE SET value = ?2"
         case .removeGroup: "DELETE FROM state_group WHERE key = ?1"
+        default: historyText
+        }
+    }
+
+    private var historyText: String {
+        let readings: String = """
+            SELECT slot, readings FROM reading_run
+            WHERE layout = ?1 AND source = ?2 AND slot >= ?3 AND slot < ?4 AND devices & ?5
+            """
+        let later: String = "WHERE project = ?1 AND vintage = ?2 AND end > ?3"
+        return switch self {
+        case .readingRun:
+            """
+            SELECT rowid, devices, readings FROM reading_run
+            WHERE layout = ?1 AND source = ?2 AND slot = ?3
+            """
+        case .firstReadingRun: readings + " ORDER BY slot LIMIT 1"
+        case .lastReadingRun: readings + " ORDER BY slot DESC LIMIT 1"
+        case .insertReadingRun: "INSERT INTO reading_run VALUES (?1, ?2, ?3, ?4, ?5)"
+        case .setReadings: "UPDATE reading_run SET readings = ?5 WHERE rowid = ?1"
+        case .setReadingsAndDevices:
+            "UPDATE reading_run SET devices = ?4, readings = ?5 WHERE rowid = ?1"
+        case .placementRun:
+            "SELECT end, entry, placements FROM placement_run \(later) ORDER BY end LIMIT 1"
+        case .countPlacementRuns:
+            "SELECT count(*) FROM (SELECT 1 FROM placement_run \(later) AND end <= ?4 LIMIT ?5)"
+        case .insertPlacementRun: "INSERT INTO placement_run VALUES (?1, ?2, ?3, ?4, ?5)"
+        case .placementGroups:
+            """
+            SELECT end FROM placement_group \(later) AND end <= ?4
+            AND device_group = ?5 AND devices & ?6
+            """
+        case .seriesOfGroup:
+            """
+            SELECT project, vintage FROM placement_group
+            WHERE device_group = ?4 AND (project, vintage, end) > (?1, ?2, ?3) AND devices & ?5
+            ORDER BY project, vintage, end LIMIT 1
+            """
+        case .insertPlacementGroup: "INSERT INTO placement_group VALUES (?4, ?1, ?2, ?3, ?5)"
+        case .standingPlacements:
+            """
+            SELECT offset, length, entry, device, start \(ChainAccess.standing)
+            ORDER BY offset LIMIT ?5
+            """
         default: ""
         }
     }

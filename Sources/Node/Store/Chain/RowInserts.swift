@@ -8,9 +8,6 @@ struct RowInserts {
     /// No statement says `OR ABORT`. A failure undoes the whole block anyway, so SQLite need not
     /// copy each page that one of them changes.
     struct Table {
-        static let read: Table = Table("FAIL INTO read", columns: 8)
-        static let readPeriod: Table = Table("IGNORE INTO read_period", columns: 2)
-        static let placement: Table = Table("FAIL INTO placement", columns: 7)
         static let posting: Table = Table("IGNORE INTO posting", columns: 3)
         static let accountDevice: Table = Table("IGNORE INTO account_device", columns: 2)
         static let deviceSummary: Table = Table("REPLACE INTO device_summary", columns: 10)

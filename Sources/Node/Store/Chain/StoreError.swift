@@ -13,6 +13,8 @@ package enum StoreDisposition: Sendable {
 package enum StoreError: Error, Equatable, Sendable {
     /// No room on the disk.
     case full
+    /// A migration was not started, since it needs this much free space.
+    case noSpaceToMigrate(megabytes: UInt64)
     /// Another process has the file.
     case locked
     /// The file belongs to another network than the genesis document.
@@ -68,6 +70,8 @@ extension StoreError: CustomStringConvertible {
     package var description: String {
         switch self {
         case .full: "the disk is full"
+        case .noSpaceToMigrate(let megabytes):
+            "the upgrade needs \(megabytes) MB of free disk space: make room, then start again"
         case .locked: "another process holds the file"
         case .otherNetwork: "the file belongs to another network"
         case .otherKey(let path): "the votes in \(path) belong to another key"

@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import LedgerSchema
 import Primitives
 
 /// The leaves of the state as the tree commits to them.
@@ -87,13 +88,10 @@ struct StoredLeaves: StateReader {
     func recordedWindow(
         of device: DeviceID, from start: Timestamp
     ) throws -> RecordedWindow? {
-        let statement = try direct(.recordedRead)
-        statement.bind(1, device.rawValue)
-        statement.bind(2, start.rawValue)
-        return try statement.first { row in
-            RecordedWindow(
-                end: Timestamp(row.number(0)), energy: WattHours(row.number(1)),
-                entry: LogIndex(row.number(2)))
+        let time: UInt64 = min(start.rawValue, maximumRow)
+        return try ReadingCursor(device, starting: time..<time + 1, .oldestFirst, direct).next().map
+        {
+            RecordedWindow(end: $0.window.end, energy: $0.window.energy, entry: $0.entry)
         }
     }
 }

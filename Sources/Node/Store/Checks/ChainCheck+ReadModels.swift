@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import Ledger
+import LedgerSchema
 import Merkle
 import Primitives
 import Wire
@@ -18,17 +19,16 @@ extension ChainAccess {
         guard let row = try Row.fetchOne(statement, arguments: [last]) else { return nil }
         let device: Int64 = row[0]
         let total = (energy: unsigned(row[1]), reads: unsigned(row[2]))
-        let reads = try db.cachedStatement(
-            sql: "SELECT start, end, wh FROM \(ReadTable.ofDevice) \(ReadTable.oldestFirst)")
+
         var sum = (energy: UInt64(0), reads: UInt64(0))
         var end: Int64 = 0
-        let rows = try Row.fetchCursor(reads, arguments: [device])
-        while let read = try rows.next() {
-            let start: Int64 = read[0]
+        let rows: ReadingCursor = readings(of: DeviceID(unsigned(device)), .oldestFirst)
+        while let read = try rows.next()?.window {
+            let start: Int64 = read.start.sql
             guard start >= end else { throw StoreError.damaged("reads of D\(device)") }
-            end = read[1]
+            end = read.end.sql
             guard start < end else { throw StoreError.damaged("reads of D\(device)") }
-            sum = (sum.energy &+ unsigned(read[2]), sum.reads + 1)
+            sum = (sum.energy &+ read.energy.rawValue, sum.reads + 1)
         }
         let id = unsigned(device)
         let days = try leaves(
@@ -54,22 +54,17 @@ extension ChainAccess {
         let series = leaf.key.series
         let name = "DREC\(series.project.rawValue)-\(series.vintage)"
         let issued = try decode(ProtoSeriesValue.self, leaf.value, leaf.key).issuedWattHours
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT offset, length FROM placement
-                WHERE project = ? AND vintage = ? AND offset >= ? ORDER BY offset LIMIT ?
-                """)
-        let rows = try Row.fetchAll(
-            statement,
-            arguments: [series.project.sql, Int64(series.vintage), Int64(offset), ChainCheck.rows])
+        let limit: Int = 8 * PlacementRun.capacity
+        let rows: [PlacementRow] = try Array(
+            placements(of: series, in: offset..<UInt64.max).prefix(limit))
         // Of a chain that began with a snapshot the first placements are not here.
         let begins = try offset > 0 || base() == nil
-        var end = begins ? offset : rows.first.map { unsigned($0[0]) } ?? issued
+        var end = begins ? offset : rows.first?.offset ?? issued
         for row in rows {
-            guard unsigned(row[0]) == end else { throw StoreError.damaged("energy of \(name)") }
-            end += unsigned(row[1])
+            guard row.offset == end else { throw StoreError.damaged("energy of \(name)") }
+            end = row.end
         }
-        if rows.count == ChainCheck.rows { return .series(after: leaf.key, offset: end) }
+        if rows.count == limit { return .series(after: leaf.key, offset: end) }
         guard end == issued else { throw StoreError.damaged("energy of \(name)") }
         return .series(after: leaf.key, offset: 0)
     }

@@ -14,7 +14,7 @@ import Wire
 /// The indexes of lists are not looked at; a replay compares them.
 ///
 /// Each step is one short look at the store, and any number of blocks may come between two.
-package struct ChainCheck: Sendable {
+package struct ChainCheck: Equatable, Sendable {
     /// Where the next step begins. The parts follow one another in this order.
     enum Place: Equatable, Sendable {
         case buckets(after: Int64)
@@ -32,7 +32,7 @@ package struct ChainCheck: Sendable {
     /// Rows that one step looks at.
     static let rows = 64
 
-    private var place = Place.buckets(after: 0)
+    var place = Place.buckets(after: 0)
 
     package init() {}
 

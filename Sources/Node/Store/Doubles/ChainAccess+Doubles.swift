@@ -176,29 +176,25 @@ extension ChainAccess {
     private func firstReadings(
         of range: DRECRange
     ) throws -> [(device: DeviceID, time: Range<UInt64>, original: Range<UInt64>)] {
-        let rows = try Row.fetchAll(
-            db,
+        let withdrawnEnd: Statement = try db.cachedStatement(
             sql: """
-                SELECT abs(device), start, offset, (
-                    SELECT max(end) FROM withdrawn
-                    WHERE withdrawn.device = abs(placement.device)
-                    AND withdrawn.start <= placement.start
-                    AND withdrawn.entry <= placement.entry AND end > placement.start)
-                FROM placement WHERE project = ?1 AND vintage = ?2 AND offset < ?4 AND device <> 0
-                AND offset >= ifnull((SELECT max(offset) FROM placement
-                    WHERE project = ?1 AND vintage = ?2 AND offset <= ?3), 0)
-                """, arguments: ChainAccess.arguments(range))
+                SELECT max(end) FROM withdrawn
+                WHERE device = ?1 AND start <= ?2 AND end > ?2 AND entry <= ?3
+                """)
+        let rows: [PlacementRow] = try Array(
+            placements(of: range.series, in: range.energy).filter { $0.device != 0 })
         return try rows.compactMap { row in
             guard
                 let leaf = try last(
-                    atOrBefore: .segment(range.series, offset: unsigned(row[2])),
+                    atOrBefore: .segment(range.series, offset: row.offset),
                     downTo: .segment(range.series, offset: 0))
             else { return nil }
             let length = try decode(ProtoSegmentValue.self, leaf.value, leaf.key).length
-            let start = unsigned(row[1])
+            let start: UInt64 = row.start.rawValue
+            let end: UInt64? = try UInt64.fetchOne(
+                withdrawnEnd, arguments: [row.source.sql, start, row.entry.sql])
             return (
-                DeviceID(unsigned(row[0])),
-                start..<((row[3] as Int64?).map { unsigned($0) } ?? start + 1),
+                row.source, start..<(end ?? start + 1),
                 leaf.key.word2..<leaf.key.word2 + length
             )
         }
@@ -209,16 +205,10 @@ extension ChainAccess {
         of device: DeviceID, overlapping time: Range<UInt64>, _ seen: inout Footprint
     ) throws -> [ReadRecord] {
         let first = try reading(of: device, at: time.lowerBound)?.window.start.rawValue
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT \(ReadTable.columns) FROM \(ReadTable.ofDevice) AND wh > 0
-                AND \(ReadTable.starts(from: "?2")) AND \(ReadTable.starts(by: "?3 - 1"))
-                \(ReadTable.oldestFirst)
-                """)
-        let found = try Row.fetchAll(
-            statement,
-            arguments: [device.sql, Int64(first ?? time.lowerBound), Int64(time.upperBound)]
-        ).map { readRecord($0) }
+        let found: [ReadRecord] = try Array(
+            readings(
+                of: device, starting: (first ?? time.lowerBound)..<time.upperBound, .oldestFirst
+            ).filter { $0.window.energy > .zero })
         seen.add(time, of: device)
         for read in found { seen.add(read.window) }
         return found
@@ -228,27 +218,16 @@ extension ChainAccess {
     private func places(of read: ReadRecord, _ seen: inout Footprint) throws -> [(
         series: SeriesID, energy: Range<UInt64>
     )] {
-        var isComplete = true
-        guard let placed = try energyPlaced(by: read.entry, isComplete: &isComplete) else {
-            return []
-        }
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT offset, length FROM \(placed.table)
-                WHERE project = ? AND vintage = ? AND offset >= ? AND offset < ?
-                AND device = ? AND start >= ? AND start < ?
-                """)
-        let window = read.window
-        let found: [(series: SeriesID, energy: Range<UInt64>)] = try placed.parts.flatMap {
-            series, offset, length in
-            try Row.fetchAll(
-                statement,
-                arguments: [
-                    series.project.sql, series.vintage, Int64(bitPattern: offset),
-                    Int64(bitPattern: offset + length), window.device.sql, window.start.sql,
-                    window.end.sql,
-                ]
-            ).map { (series, unsigned($0[0])..<unsigned($0[0]) + unsigned($0[1])) }
+        let window: ReadWindow = read.window
+        var found: [AxisPart] = []
+        for (series, energy) in try energyPlaced(by: read.entry) {
+            try placements(
+                of: series, in: energy, from: [window.device.rawValue], currentTable(of: series)
+            ).forEach {
+                if (window.start..<window.end).contains($0.start) {
+                    found.append((series, $0.energy))
+                }
+            }
         }
         for case let range? in found.map({ DRECRange(series: $0.series, touching: $0.energy) }) {
             seen.add(range)

@@ -6,9 +6,6 @@ package import Wire
 
 /// The samples of inspections, and the energy that they cover.
 extension ChainAccess {
-    /// A withdrawn reading's device is negative.
-    private static let pieceColumns: String = "SELECT offset, length, abs(device), start, entry"
-
     /// The sample of the energy that was issued before an entry. Later entries do not change it.
     package func sample(of plan: ProtoInspectionPlan, before entry: LogIndex, seed: Digest) throws
         -> ProtoInspectionSample
@@ -98,16 +95,13 @@ extension ChainAccess {
         of series: SeriesID, in energy: Range<UInt64>,
         _ body: (InspectionFrame.Piece, LogIndex) throws -> Void
     ) throws {
-        let statement: Statement = try db.cachedStatement(
-            sql: "\(Self.pieceColumns) \(Self.touching("placement")) AND device != 0")
-        let rows: RowCursor = try Row.fetchCursor(
-            statement, arguments: Self.arguments(series, energy))
+        let rows: PlacementCursor = try placements(of: series, in: energy)
         while let row = try rows.next() {
-            let offset: UInt64 = unsigned(row[0])
-            let piece: InspectionFrame.Piece = InspectionFrame.Piece(
-                series: series, energy: (offset..<offset + unsigned(row[1])).clamped(to: energy),
-                device: unsigned(row[2]), start: unsigned(row[3]))
-            try body(piece, LogIndex(unsigned(row[4])))
+            guard row.device != 0 else { continue }
+            let piece: InspectionFrame.Piece = .init(
+                series: series, energy: row.energy.clamped(to: energy), device: row.source.rawValue,
+                start: row.start.rawValue)
+            try body(piece, row.entry)
         }
     }
 }

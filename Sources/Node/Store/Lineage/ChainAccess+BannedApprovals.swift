@@ -43,10 +43,10 @@ extension ChainAccess {
                     ProtoProjectValue.self, for: .project(place.series.project))
                 guard [.reviewed, .signed].contains(pool?.grade) else { continue }
                 runs += try drecs(
-                    in: place,
-                    where:
-                        "device IN (SELECT value FROM json_each(?5)) AND entry > ?6 AND start < ?7",
-                    ["\(devices.map(\.rawValue))", doubt.entry, doubt.before])
+                    in: place, from: devices.map(\.rawValue)
+                ) {
+                    $0.entry.rawValue > doubt.entry && $0.start.rawValue < doubt.before
+                }
             }
         }
         try setRuns(runs.merged, of: Self.bannedReviewers)

@@ -18,11 +18,12 @@ extension ChainAccess {
                 $0 + $1.count
             }
             var latest: [Int: (device: DeviceID, start: UInt64)] = [:]
-            try forEachPlacement(of: range, isAttested: isAttested) { share, device, start in
-                found += share
+            try placements(behind: range).forEach { placement in
+                found += placement.energy.clamped(to: range.energy).count
                 // Filler has device 0, and a withdrawn reading a negative one.
-                guard device > 0 else { return }
-                let id = DeviceID(unsigned(device))
+                guard placement.device > 0 else { return }
+                let id: DeviceID = placement.source
+                let start: UInt64 = placement.start.rawValue
                 let known = starts[id] ?? start...start
                 starts[id] = min(known.lowerBound, start)...max(known.upperBound, start)
                 if isAttested {
@@ -64,24 +65,8 @@ extension ChainAccess {
 
     /// The current reading of a device that covers a moment.
     func reading(of device: DeviceID, at time: UInt64) throws -> ReadRecord? {
-        let statement = try db.cachedStatement(sql: ReadTable.startedBy)
-        statement.setUncheckedArguments([device.sql, Int64(bitPattern: time)])
-        let record = try Row.fetchOne(statement).map { readRecord($0) }
+        let record: ReadRecord? = try readings(of: device, startedBy: time).next()
         return record.flatMap { $0.window.end.rawValue > time ? $0 : nil }
-    }
-
-    private func forEachPlacement(
-        of range: DRECRange, isAttested: Bool,
-        _ body: (_ share: Int, _ device: Int64, _ start: UInt64) throws -> Void
-    ) throws {
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT min(offset + length, ?4) - max(offset, ?3), device, start
-                \(ChainAccess.touching(isAttested ? "standing" : "placement"))
-                """)
-        statement.setUncheckedArguments(ChainAccess.arguments(range))
-        let rows = try Row.fetchCursor(statement)
-        while let row = try rows.next() { try body(row[0], row[1], unsigned(row[2])) }
     }
 
     // MARK: Evidence that took the place of other evidence
@@ -92,7 +77,7 @@ extension ChainAccess {
         let series = range.series
         let statement = try db.cachedStatement(
             sql: """
-                SELECT offset, entry, verification, length \(ChainAccess.touching("standing"))
+                SELECT offset, entry, verification, length \(ChainAccess.standing)
                 ORDER BY offset LIMIT 1
                 """)
         var facts: [Standing.Fact] = []

@@ -12,31 +12,20 @@ extension ChainAccess {
         guard range.energy.lowerBound < issued else { return [] }
         let first = range.energy.lowerBound / size * size
         let last = (min(issued, range.energy.upperBound) + size - 1) / size * size
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT offset, length, entry FROM placement
-                WHERE project = ?1 AND vintage = ?2 AND offset < ?4 AND offset >= ifnull((
-                    SELECT max(offset) FROM placement
-                    WHERE project = ?1 AND vintage = ?2 AND offset <= ?3), 0)
-                ORDER BY offset LIMIT ?5
-                """)
-        statement.setUncheckedArguments([
-            range.series.project.sql, Int64(range.series.vintage), Int64(bitPattern: first),
-            Int64(bitPattern: last), limit,
-        ])
+
         var times: [LogIndex: Timestamp] = [:]
         var found: [GranuleRecord] = []
-        for row in try Row.fetchAll(statement) {
-            let entry = LogIndex(unsigned(row[2]))
+        for row in try Array(placements(of: range.series, in: first..<last).prefix(limit)) {
+            let entry: LogIndex = row.entry
             if times[entry] == nil {
                 times[entry] = try transaction(at: entry).map { Timestamp($0.receipt.time) }
             }
             found += GranuleRecord.granules(
-                of: range.series, offset: unsigned(row[0]), length: unsigned(row[1]),
+                of: range.series, offset: row.offset, length: row.length,
                 at: times[entry] ?? Timestamp(0))
         }
         let eacs = first / size + 1...max(first / size + 1, last / size)
-        let table = try isAttested(range.series) ? "standing" : "placement"
+        let table: PlacementCursor.Table = try currentTable(of: range.series)
         let runs: [CertificateRecord] = try certificates(of: range, limit: .max)
         return try found.filter { eacs.contains($0.eac) }.prefix(limit).map { granule in
             var granule = granule
@@ -52,15 +41,10 @@ extension ChainAccess {
 
     /// Nil unless one reading backs all of the energy.
     private func reading(
-        covering energy: Range<UInt64>, of series: SeriesID, in table: String
+        covering energy: Range<UInt64>, of series: SeriesID, in table: PlacementCursor.Table
     ) throws -> ReadWindow? {
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT offset, length, device, start, entry \(ChainAccess.touching(table))
-                ORDER BY offset LIMIT 1
-                """)
-        statement.setUncheckedArguments(ChainAccess.arguments(series, energy))
-        guard let row = try Row.fetchOne(statement), let source = try source(row, within: energy),
+        guard let row = try placements(of: series, in: energy, table).next(),
+            let source = try source(row, within: energy),
             source.share.rawValue == energy.count
         else { return nil }
         return source.read

@@ -189,21 +189,23 @@ extension ChainAccess {
     /// The first placements name the devices and the time, because a correction keeps both. They
     /// say nothing about readings that took the place of other energy.
     private func addOrigin(of energy: Range<UInt64>, to record: inout FreezeRecord) throws {
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT entry, abs(device), min(start), max(start)
-                \(ChainAccess.touching("placement")) GROUP BY 1, 2
-                """)
-        statement.setUncheckedArguments(ChainAccess.arguments(record.range.series, energy))
+        // By entry and device.
+        var starts: [SIMD2<UInt64>: ClosedRange<Timestamp>] = [:]
+        try placements(of: record.range.series, in: energy).forEach { row in
+            let key: SIMD2<UInt64> = [row.entry.rawValue, row.source.rawValue]
+            let known: ClosedRange<Timestamp> = starts[key, default: row.start...row.start]
+            starts[key] = min(known.lowerBound, row.start)...max(known.upperBound, row.start)
+        }
         var devices: Set<DeviceID> = []
         var times: [Timestamp] = []
         var notes: [LogIndex: Standing.Note] = [:]
-        for row in try Row.fetchAll(statement) {
-            let (issue, device) = (LogIndex(unsigned(row[0])), DeviceID(unsigned(row[1])))
+        for (key, span) in starts {
+            let issue: LogIndex = .init(key[0])
+            let device: DeviceID = .init(key[1])
             notes[issue] = try notes[issue] ?? note(on: record.verification, replacingIssue: issue)
             guard notes[issue] == .restored || notes[issue] == .corrected,
-                let first = try reading(of: device, at: unsigned(row[2])),
-                let last = try reading(of: device, at: unsigned(row[3]))
+                let first = try reading(of: device, at: span.lowerBound.rawValue),
+                let last = try reading(of: device, at: span.upperBound.rawValue)
             else { return }
             devices.insert(device)
             times += [first.window.start, last.window.end]

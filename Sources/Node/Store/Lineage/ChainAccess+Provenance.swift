@@ -215,34 +215,18 @@ extension ChainAccess {
     private func sources(
         of range: DRECRange, limit: Int, isAttested: Bool
     ) throws -> (sources: [EnergySource], filled: UInt64, estimated: [DRECRange]) {
-        let table = isAttested ? "standing" : "placement"
         let energy = range.energy
-        // The last placement that begins at or before the range may reach into it.
-        let begin = try db.cachedStatement(
-            sql: """
-                SELECT offset FROM \(table) WHERE project = ? AND vintage = ? AND offset <= ?
-                ORDER BY offset DESC LIMIT 1
-                """)
-        begin.setUncheckedArguments([
-            range.series.project.sql, Int64(range.series.vintage),
-            Int64(bitPattern: energy.lowerBound),
-        ])
-        let first = try Int64.fetchOne(begin) ?? 0
-        let all = try db.cachedStatement(
-            sql: """
-                SELECT offset, length, device, start, entry FROM \(table)
-                WHERE project = ? AND vintage = ? AND offset >= ? AND offset < ?
-                ORDER BY offset LIMIT ?
-                """)
-        all.setUncheckedArguments([
-            range.series.project.sql, Int64(range.series.vintage), first,
-            Int64(bitPattern: energy.upperBound),
-            // One may end before the range, one more tells that there are more.
-            limit + 2,
-        ])
-        let rows = try Row.fetchAll(all)
-        let filled = rows.reduce(UInt64(0)) { sum, row in
-            row[2] as Int64 == 0 ? sum + UInt64(share(row, of: energy).count) : sum
+        let all: PlacementCursor = try placements(
+            of: range.series, in: energy, isAttested ? .standing : .first)
+        var filled: UInt64 = 0
+        var rows: [PlacementRow] = []
+        // One more than the limit tells that there are more.
+        while rows.count <= limit, let row = try all.next() {
+            if row.device == 0 {
+                filled += UInt64(row.energy.clamped(to: energy).count)
+            } else {
+                rows.append(row)
+            }
         }
         var sources: [EnergySource] = []
         var estimated: [DRECRange] = []
@@ -252,7 +236,7 @@ extension ChainAccess {
             source.isDerived = try derived.has(source.device, at: source.read.start)
             sources.append(source)
             if source.isDerived,
-                let part = DRECRange(series: range.series, touching: share(row, of: energy))
+                let part = DRECRange(series: range.series, touching: row.energy.clamped(to: energy))
             {
                 estimated.append(part)
             }
@@ -260,23 +244,16 @@ extension ChainAccess {
         return (sources, filled, estimated)
     }
 
-    /// What a placement has of some energy.
-    private func share(_ row: Row, of energy: Range<UInt64>) -> Range<UInt64> {
-        let offset = unsigned(row[0])
-        return (offset..<offset + unsigned(row[1])).clamped(to: energy)
-    }
-
-    /// - Parameter row: offset, length, device, start and entry of a placement.
-    func source(_ row: Row, within energy: Range<UInt64>) throws -> EnergySource? {
-        let share = share(row, of: energy)
-        let device: Int64 = row[2]
+    func source(_ row: PlacementRow, within energy: Range<UInt64>) throws -> EnergySource? {
+        let share = row.energy.clamped(to: energy)
+        let device: Int64 = row.device
         guard !share.isEmpty, device != 0 else { return nil }
         guard device > 0 else {
-            let read = try withdrawnRead(of: device, placedBy: row[4], at: row[3])
+            let read = try withdrawnRead(of: device, placedBy: row.entry.sql, at: row.start.sql)
             return read.map { source($0, row, share) }
         }
         // A part of a window that crosses New Year begins later than its read.
-        guard let record = try reading(of: DeviceID(unsigned(device)), at: unsigned(row[3])) else {
+        guard let record = try reading(of: row.source, at: row.start.rawValue) else {
             // A read from before the snapshot that was minted after it.
             guard try base() != nil else { throw StoreError.damaged("placement without a read") }
             return nil
@@ -284,10 +261,12 @@ extension ChainAccess {
         return source(record, row, share)
     }
 
-    private func source(_ read: ReadRecord, _ row: Row, _ share: Range<UInt64>) -> EnergySource {
+    private func source(_ read: ReadRecord, _ row: PlacementRow, _ share: Range<UInt64>)
+        -> EnergySource
+    {
         EnergySource(
             device: read.window.device, read: read.window, entry: read.entry, row: read.row,
-            placedBy: LogIndex(unsigned(row[4])),
+            placedBy: row.entry,
             share: WattHours(share.upperBound - share.lowerBound))
     }
 }

@@ -32,20 +32,13 @@ extension ChainAccess {
     /// All placements of the file, in the order of their axes.
     func recordAllSources() throws {
         var sources = Sources()
-        let rows = try Row.fetchCursor(
-            db,
-            sql: """
-                SELECT project, vintage, offset, length, device, start FROM placement
-                ORDER BY project, vintage, offset
-                """)
-        while let row = try rows.next() {
-            let series = SeriesID(
-                project: PoolID(unsigned(row[0])),
-                vintage: UInt32(truncatingIfNeeded: unsigned(row[1])))
-            try sources.add(
-                unsigned(row[2]), unsigned(row[3]), of: series, from: unsigned(row[4]),
-                at: unsigned(row[5]), self)
-            if sources.runs.count >= ChainAccess.runsAtOnce { try sources.write(to: self) }
+        try forEachLeaf(of: .series) { key, _ in
+            try placements(of: key.series).forEach { row in
+                try sources.add(
+                    row.offset, row.length, of: key.series, from: unsigned(row.device),
+                    at: row.start.rawValue, self)
+                if sources.runs.count >= ChainAccess.runsAtOnce { try sources.write(to: self) }
+            }
         }
         try sources.write(to: self)
     }

@@ -6,7 +6,7 @@ import Wire
 
 /// The D-RECs that a suspension puts in doubt.
 ///
-/// Placements are stored by series and not by device, so finding a device's D-RECs is too slow for
+/// Finding a device's D-RECs takes a look-up for each of its days, which is too slow for
 /// every list. They are found once, when the suspension starts. A suspended device or producer
 /// gains no energy, so its runs change only if some of that energy is withdrawn or frozen.
 extension ChainAccess {
@@ -196,28 +196,11 @@ extension ChainAccess {
             + earlierDRECs(possiblyOf: device)
     }
 
-    /// The D-RECs of the entries that recorded readings of some devices, ascending. Only these
-    /// need to be searched for the devices' energy.
-    func places(of devices: [DeviceID]) throws -> [DRECRange] {
-        let statement: Statement = try db.cachedStatement(
-            sql: "SELECT DISTINCT entry FROM \(ReadTable.ofDevice)")
-        var entries: Set<Int64> = []
-        for device in devices {
-            entries.formUnion(try Int64.fetchAll(statement, arguments: [device.sql]))
-        }
-        var isComplete: Bool = true
-        return try entries.flatMap {
-            try energyPlaced(by: LogIndex(unsigned($0)), isComplete: &isComplete)?.parts ?? []
-        }.compactMap { DRECRange(series: $0.series, touching: $0.offset..<$0.offset + $0.length) }
-            .merged
-    }
-
     /// All D-RECs of the producer's own projects, and its devices' part of reservations' projects.
     private func drecs(producedBy producer: AccountID) throws -> [DRECRange] {
-        let isOwnDevice: String = """
-            EXISTS (SELECT 1 FROM account_device AS own
-                WHERE own.account = ?5 AND own.device = placement.device)
-            """
+        let own: [UInt64] = try UInt64.fetchAll(
+            db, sql: "SELECT device FROM account_device WHERE account = ?",
+            arguments: [producer.sql])
         let earlier: EarlierSources = EarlierSources(self) {
             try lastRevision(of: $0)?.value.owner == producer.rawValue
         }
@@ -228,7 +211,7 @@ extension ChainAccess {
                 let project = try message(ProtoProjectValue.self, for: .project(key.series.project))
             else { return }
             if project.kind == .reservation {
-                found += try drecs(in: range, where: isOwnDevice, [producer.sql])
+                found += try drecs(in: range, from: own)
                 found += try earlier.drecs(in: range)
             } else if project.owner == producer.rawValue {
                 found.append(range)

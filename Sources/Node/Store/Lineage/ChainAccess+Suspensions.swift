@@ -5,11 +5,6 @@ package import Primitives
 import Wire
 
 extension ChainAccess {
-    /// The rows behind a range now, for `arguments(_:)`. Attested energy may have been replaced.
-    func placementsBehind(_ range: DRECRange) throws -> String {
-        Self.touching(try isAttested(range.series) ? "standing" : "placement")
-    }
-
     func suspendedDevices() throws -> [UInt64] {
         try leaves(
             from: .suspension(.device(DeviceID(0))), upTo: .suspension(.device(DeviceID(.max))),
@@ -61,38 +56,29 @@ extension ChainAccess {
             from: devices.filter { try isSuspended(lastRevision(of: DeviceID($0))?.value.owner) })
     }
 
-    /// The D-RECs of a range that have any energy of some devices.
-    func drecs(in range: DRECRange, from devices: [UInt64]) throws -> [DRECRange] {
-        guard !devices.isEmpty else { return [] }
-        return try drecs(
-            in: range, where: "device IN (SELECT value FROM json_each(?5))", ["\(devices)"])
-    }
-
-    /// The D-RECs of a range whose placements meet a condition. Its arguments start at `?5`.
-    func drecs(in range: DRECRange, where condition: String, _ arguments: StatementArguments) throws
-        -> [DRECRange]
-    {
-        try energy(in: range, where: condition, arguments).compactMap {
+    /// The D-RECs of a range that have any energy of some devices, in placements that pass a test.
+    func drecs(
+        in range: DRECRange, from devices: [UInt64],
+        where isMeant: (PlacementRow) -> Bool = { _ in true }
+    ) throws -> [DRECRange] {
+        try energy(in: range, from: devices, where: isMeant).compactMap {
             DRECRange(series: range.series, touching: $0)
         }.merged
     }
 
     /// The same as watt-hours of the series' axis, ascending.
-    func energy(in range: DRECRange, where condition: String, _ arguments: StatementArguments)
+    func energy(in range: DRECRange, from devices: [UInt64], where isMeant: (PlacementRow) -> Bool)
         throws -> [Range<UInt64>]
     {
-        let rows: RowCursor = try Row.fetchCursor(
-            db,
-            sql: """
-                SELECT offset, offset + length \(placementsBehind(range)) AND \(condition)
-                ORDER BY offset
-                """, arguments: Self.arguments(range) + arguments)
+        guard !devices.isEmpty else { return [] }
+        let rows: PlacementCursor = try placements(behind: range, from: Set(devices))
         // Joined while they are read, since a fleet has millions of them in a few runs.
         var energy: [Range<UInt64>] = []
         while let row = try rows.next() {
-            var start: UInt64 = unsigned(row[0])
+            guard isMeant(row) else { continue }
+            var start: UInt64 = row.offset
             if energy.last?.upperBound == start { start = energy.removeLast().lowerBound }
-            energy.append(start..<unsigned(row[1]))
+            energy.append(start..<row.end)
         }
         return energy.map { $0.clamped(to: range.energy) }
     }

@@ -84,18 +84,12 @@ extension ChainAccess {
         return UInt64(range.energy.count) - unsigned(stands)
     }
 
-    /// Evidence that touches a range.
-    static let standing = touching("standing")
-
-    /// The rows of `placement` or `standing` that touch some energy; they do not overlap.
-    static func touching(_ table: String) -> String {
+    /// The rows of `standing` that touch some energy; they do not overlap.
+    static let standing: String = """
+        FROM standing WHERE project = ?1 AND vintage = ?2 AND offset + length > ?3 AND offset < ?4
+        AND offset >= ifnull((SELECT max(offset) FROM standing
+            WHERE project = ?1 AND vintage = ?2 AND offset <= ?3), 0)
         """
-        FROM \(table)
-        WHERE project = ?1 AND vintage = ?2 AND offset + length > ?3 AND offset < ?4
-            AND offset >= ifnull((SELECT max(offset) FROM \(table)
-                WHERE project = ?1 AND vintage = ?2 AND offset <= ?3), 0)
-        """
-    }
 
     static func arguments(_ range: DRECRange) -> StatementArguments {
         arguments(range.series, range.energy)

@@ -85,21 +85,16 @@ extension ChainAccess: NumberedPages {
         let first: Timestamp =
             try reads(of: device, before: period.lowerBound, limit: 1).first?.window.start
             ?? period.lowerBound
-        let matches: String = """
-            \(ReadTable.ofDevice) AND end BETWEEN ?2 AND ?3
-            AND \(ReadTable.starts(from: "?4")) AND \(ReadTable.starts(by: "?3"))
-            """
-        let arguments: StatementArguments = [
-            device.sql, period.lowerBound.sql, period.upperBound.sql, first.sql,
-        ]
-        let page: String = """
-            SELECT \(ReadTable.columns) FROM \(matches) \(ReadTable.oldestFirst)
-            LIMIT \(rows.count) OFFSET \(rows.lowerBound)
-            """
-        return (
-            try Row.fetchAll(db, sql: page, arguments: arguments).map(readRecord),
-            try Int.fetchOne(db, sql: "SELECT count(*) FROM \(matches)", arguments: arguments) ?? 0
-        )
+        var items: [ReadRecord] = []
+        var total: Int = 0
+        try readings(
+            of: device, starting: first.rawValue..<period.upperBound.rawValue, .oldestFirst
+        ).forEach {
+            guard period.contains($0.window.end) else { return }
+            if rows.contains(total) { items.append($0) }
+            total += 1
+        }
+        return (items, total)
     }
 
     package func isIssued(_ read: ReadRecord) throws -> Bool {
@@ -162,8 +157,8 @@ extension ChainAccess: NumberedPages {
     /// The energy that one entry added to a series.
     private struct Stretch {
         let entry: LogIndex
-        /// The project, the vintage, the first offset and the one after the last.
-        let arguments: StatementArguments
+        let series: SeriesID
+        let energy: Range<UInt64>
     }
 
     package func deliveries(to projects: [PoolID], rows: Range<Int>) throws
@@ -181,46 +176,35 @@ extension ChainAccess: NumberedPages {
 
     /// Receipts say where an entry's energy ends, so only one placement of each entry is read.
     private func stretches(of project: PoolID) throws -> [Stretch] {
-        let next: Statement = try db.cachedStatement(
-            sql: """
-                SELECT vintage, offset, entry FROM placement
-                WHERE project = ? AND (vintage, offset) >= (?, ?) AND device > 0
-                ORDER BY vintage, offset LIMIT 1
-                """)
         var found: [Stretch] = []
-        var (vintage, end): (UInt64, UInt64) = (0, 0)
-        while let row = try Row.fetchOne(next, arguments: [project.sql, vintage, end]) {
-            let (offset, entry): (UInt64, LogIndex) = (unsigned(row[1]), LogIndex(unsigned(row[2])))
-            vintage = unsigned(row[0])
-            end =
-                try transaction(at: entry)?.receipt.events.flatMap(\.issues).first {
-                    $0.project == project.rawValue && $0.vintage == vintage
-                        && ($0.offset..<$0.offset + $0.length).contains(offset)
-                }.map { $0.offset + $0.length } ?? offset + 1
-            found.append(Stretch(entry: entry, arguments: [project.sql, vintage, offset, end]))
+        for series in try seriesIDs(of: project) {
+            var end: UInt64 = 0
+            while let row = try placements(of: series, in: end..<UInt64.max).first(where: {
+                $0.device > 0
+            }) {
+                end =
+                    try transaction(at: row.entry)?.receipt.events.flatMap(\.issues).first {
+                        $0.project == project.rawValue && $0.vintage == series.vintage
+                            && ($0.offset..<$0.offset + $0.length).contains(row.offset)
+                    }.map { $0.offset + $0.length } ?? row.end
+                found.append(Stretch(entry: row.entry, series: series, energy: row.offset..<end))
+            }
         }
         return found
     }
 
     private func windows(in stretches: [Stretch]) throws -> [ReadWindow] {
-        let sums: Statement = try db.cachedStatement(
-            sql: """
-                SELECT device, min(start), max(start), sum(length) FROM placement
-                WHERE project = ? AND vintage = ? AND offset >= ? AND offset < ? AND device > 0
-                GROUP BY device
-                """)
-        var windows: [DeviceID: ReadWindow] = [:]
-        for row in try stretches.flatMap({ try Row.fetchAll(sums, arguments: $0.arguments) }) {
-            let device: DeviceID = DeviceID(unsigned(row[0]))
-            let start: Timestamp = Timestamp(unsigned(row[1]))
-            let end: Timestamp = try reading(of: device, at: unsigned(row[2]))?.window.end ?? start
-            let other: ReadWindow? = windows[device]
-            windows[device] = ReadWindow(
-                device: device, start: min(start, other?.start ?? start),
-                end: max(end, other?.end ?? end),
-                energy: WattHours(unsigned(row[3]) + (other?.energy.rawValue ?? 0)),
-                kind: .unspecified)
+        let rows: [PlacementRow] = try stretches.flatMap {
+            try Array(placements(of: $0.series, in: $0.energy).filter { $0.device > 0 })
         }
-        return windows.values.sorted { $0.device < $1.device }
+        return try Dictionary(grouping: rows, by: \.source).sorted { $0.key < $1.key }.map {
+            device, rows in
+            let first: Timestamp = rows.map(\.start).reduce(.maximum, min)
+            let last: Timestamp = rows.map(\.start).reduce(first, max)
+            return ReadWindow(
+                device: device, start: first,
+                end: try reading(of: device, at: last.rawValue)?.window.end ?? first,
+                energy: WattHours(rows.reduce(0) { $0 + $1.length }), kind: .unspecified)
+        }
     }
 }

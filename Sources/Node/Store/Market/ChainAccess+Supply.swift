@@ -79,10 +79,12 @@ extension ChainAccess {
     }
 
     package func devices(behind range: DRECRange) throws -> [DeviceID] {
-        try UInt64.fetchAll(
-            db, sql: "SELECT DISTINCT device \(placementsBehind(range)) AND device > 0",
-            arguments: Self.arguments(range)
-        ).map { DeviceID($0) }
+        var seen: Set<Int64> = []
+        var found: [DeviceID] = []
+        try placements(behind: range).forEach {
+            if $0.device > 0, seen.insert($0.device).inserted { found.append($0.source) }
+        }
+        return found
     }
 
     /// Whether a client lets an aggregator sell its energy.
@@ -204,28 +206,20 @@ extension ChainAccess {
         var months: [CivilMonth: UInt64] = [:]
         let value = try message(ProtoReservationValue.self, for: .reservation(reservation))
         var local: LocalMonths = LocalMonths(self)
-        for project in value?.projects ?? [] {
-            let rows: RowCursor = try Row.fetchCursor(
-                db,
-                sql: """
-                    SELECT device, start, length, vintage, offset FROM placement
-                    CROSS JOIN device_summary USING (device) WHERE project = ? AND owner = ?
-                    ORDER BY vintage, offset
-                    """, arguments: [project, owner.sql])
-            var ahead: ArraySlice<DRECRange> =
-                doubted.filter { $0.series.project.rawValue == project }[...]
+        let own: Set<UInt64> = try UInt64.fetchSet(
+            db, sql: "SELECT device FROM account_device WHERE account = ?", arguments: [owner.sql])
+        for series in try (value?.projects ?? []).flatMap({ try seriesIDs(of: PoolID($0)) }) {
+            let rows: PlacementCursor = try placements(of: series, from: own)
+            var ahead: ArraySlice<DRECRange> = doubted.filter { $0.series == series }[...]
             while let row = try rows.next() {
-                let vintage: UInt32 = row[3]
-                let energy: Range<UInt64> = unsigned(row[4])..<unsigned(row[4]) + unsigned(row[2])
-                ahead = ahead.drop {
-                    ($0.series.vintage, $0.energy.upperBound) <= (vintage, energy.lowerBound)
-                }
-                let inDoubt: Int = ahead.prefix {
-                    $0.series.vintage == vintage && $0.energy.lowerBound < energy.upperBound
-                }.reduce(0) { $0 + $1.energy.clamped(to: energy).count }
+                let energy: Range<UInt64> = row.energy
+                ahead = ahead.drop { $0.energy.upperBound <= energy.lowerBound }
+                let inDoubt: Int = ahead.prefix { $0.energy.lowerBound < energy.upperBound }.reduce(
+                    0
+                ) { $0 + $1.energy.clamped(to: energy).count }
                 guard inDoubt < energy.count else { continue }
                 let month: CivilMonth = try local.month(
-                    of: DeviceID(unsigned(row[0])), at: Timestamp(unsigned(row[1])))
+                    of: row.source, at: row.start)
                 months[month, default: 0] += UInt64(energy.count - inDoubt)
             }
         }

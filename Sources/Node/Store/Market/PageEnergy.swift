@@ -8,10 +8,12 @@ package import Primitives
 /// Outside attested projects energy never moves on an axis, so each placement is read once.
 package struct PageEnergy: Sendable {
     /// Short reads do not keep the database's log from being written back.
-    private static let rowsPerRead: Int = 100_000
+    private static let runsPerRead: Int = 10_000
 
     /// The page of each device that is not suspended.
     package let pages: [UInt64: LogIndex]
+    /// For each of those devices, the last of the consecutive ones that have its page.
+    private var lastOnSamePage: [UInt64: UInt64] = [:]
     private var scanned: [SeriesID: UInt64] = [:]
     /// Watt-hours on the axes, ascending.
     private var runs: [LogIndex: [SeriesID: [Range<UInt64>]]] = [:]
@@ -19,33 +21,51 @@ package struct PageEnergy: Sendable {
     /// Energy from before a snapshot that may be from a page's devices, or from others.
     private var unknown: [LogIndex: [SeriesID: Range<UInt64>]] = [:]
 
-    package init(pages: [UInt64: LogIndex] = [:]) { self.pages = pages }
+    package init(pages: [UInt64: LogIndex] = [:]) {
+        self.pages = pages
+        for device in pages.keys.sorted(by: >) {
+            lastOnSamePage[device] =
+                pages[device + 1] == pages[device] ? lastOnSamePage[device + 1] : device
+        }
+    }
 
     /// Reads further placements.
     ///
     /// - Returns: whether the axis has been read to its end.
     package mutating func advance(_ series: SeriesID, in access: ChainAccess) throws -> Bool {
         if scanned[series] == nil { try addEarlierEnergy(of: series, in: access) }
-        let rows: RowCursor = try Row.fetchCursor(
-            access.db,
-            sql: """
-                SELECT offset, length, device FROM placement
-                WHERE project = ? AND vintage = ? AND offset >= ? ORDER BY offset LIMIT ?
-                """,
-            arguments: [
-                series.project.sql, Int64(series.vintage), scanned[series] ?? 0, Self.rowsPerRead,
-            ])
-        var count: Int = 0
-        var end: UInt64? = scanned[series]
-        while let row = try rows.next() {
-            let offset: UInt64 = unsigned(row[0])
-            let energy: Range<UInt64> = offset..<offset + unsigned(row[1])
-            (count, end) = (count + 1, energy.upperBound)
-            guard let page = pages[unsigned(row[2])] else { continue }
-            Self.append(energy, to: &runs[page, default: [:]][series, default: []])
+        for _ in 0..<Self.runsPerRead {
+            guard
+                let run = try access.placementRun(
+                    of: series, endingAfter: scanned[series, default: 0])
+            else { return true }
+            try add(run, of: series)
+            scanned[series] = run.end
         }
-        scanned[series] = end
-        return count < Self.rowsPerRead
+        return false
+    }
+
+    private mutating func add(_ run: PlacementRun, of series: SeriesID) throws {
+        let devices: ClosedRange<UInt64> = run.devices
+        if lastOnSamePage[devices.lowerBound, default: 0] >= devices.upperBound, !run.hasWithdrawn {
+            return add(run.energy, of: series, to: pages[devices.lowerBound])
+        }
+        var start: UInt64 = run.energy.lowerBound
+        var page: LogIndex?
+        for index in 0..<run.count {
+            let placement: PlacementRow = try run.placement(index)
+            let next: LogIndex? = pages[unsigned(placement.device)]
+            guard next != page else { continue }
+            add(start..<placement.offset, of: series, to: page)
+            start = placement.offset
+            page = next
+        }
+        add(start..<run.end, of: series, to: page)
+    }
+
+    private mutating func add(_ energy: Range<UInt64>, of series: SeriesID, to page: LogIndex?) {
+        guard let page else { return }
+        Self.append(energy, to: &runs[page, default: [:]][series, default: []])
     }
 
     /// A snapshot has no placements. Its energy is a page's if all possible sources are.

@@ -1,4 +1,5 @@
 import Foundation
+import GRDB
 import Ledger
 import LedgerSchema
 import Primitives
@@ -88,8 +89,10 @@ extension ChainAccess {
     }
 
     private func collectPlacements(of range: DRECRange, _ draft: inout ProofDraft) throws {
-        let rows = try placementRows(
-            of: range.series, in: range.energy, limit: ProofDraft.itemLimit + 1)
+        let rows = try Array(
+            placements(
+                of: range.series, in: range.energy
+            ).prefix(ProofDraft.itemLimit + 1))
         guard rows.count <= ProofDraft.itemLimit else { throw ProofUnavailableError.tooLarge }
         var covered = range.energy.lowerBound
         var byEntry: [LogIndex: [PlacementRow]] = [:]
@@ -140,7 +143,7 @@ extension ChainAccess {
     private func collectIssues(of range: DRECRange, _ draft: inout ProofDraft) throws {
         var next = range.energy.lowerBound
         while next < range.energy.upperBound {
-            guard let row = try placementRows(of: range.series, in: next..<next + 1, limit: 1).first
+            guard let row = try placements(of: range.series, in: next..<next + 1).next()
             else { throw try missingPlacement() }
             next = row.end
             guard row.device != 0 else { continue }

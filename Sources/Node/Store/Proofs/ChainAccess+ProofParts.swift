@@ -33,10 +33,8 @@ extension ChainAccess {
     private func countWithinPlacements(_ ranges: [DRECRange]) throws -> UInt64 {
         var (count, left): (UInt64, Int) = (0, Self.partPlacements)
         for range in ranges {
-            let statement: Statement = try db.cachedStatement(
-                sql: "SELECT offset \(placementsBehind(range)) ORDER BY offset LIMIT ?5")
-            statement.setUncheckedArguments(Self.arguments(range) + [left])
-            let offsets: [UInt64] = try UInt64.fetchAll(statement)
+            let offsets: [UInt64] = try Array(
+                placements(behind: range).prefix(left).map { $0.offset })
             left -= offsets.count
             if left == 0, let last = offsets.last {
                 return count + (max(last, range.energy.lowerBound) - range.energy.lowerBound)

@@ -169,12 +169,7 @@ extension ChainAccess {
         of series: SeriesID, from first: UInt64, to end: UInt64, whole: Set<UInt32>,
         stated: [ReadStart: ReadEnd]
     ) throws -> [Placement] {
-        let reads = try db.cachedStatement(
-            sql: """
-                SELECT end, row FROM \(ReadTable.ofDevice) AND \(ReadTable.starts(by: "?2"))
-                \(ReadTable.latestFirst) LIMIT 1
-                """)
-        return try placementRows(of: series, in: first..<end).map { row in
+        try Array(placements(of: series, in: first..<end)).map { row in
             let start: Timestamp = row.start
             let read: ReadEnd?
             if row.device < 0 {
@@ -185,9 +180,8 @@ extension ChainAccess {
             {
                 read = known
             } else {
-                reads.setUncheckedArguments([row.device, start.sql])
-                read = try Row.fetchOne(reads).map {
-                    (Timestamp(unsigned($0[0])), UInt32(truncatingIfNeeded: unsigned($0[1])))
+                read = try readings(of: row.source, startedBy: start.rawValue).next().map {
+                    ($0.window.end, $0.row)
                 }
             }
             guard let read else {

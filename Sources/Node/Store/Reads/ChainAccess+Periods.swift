@@ -8,14 +8,12 @@ extension ChainAccess {
     ///
     /// - Parameter limit: the result ends before the period whose readings would exceed this total.
     package func reads(touching periods: [DevicePeriod], limit: Int) throws -> [[ReadRecord]] {
-        let statement = try db.cachedStatement(sql: ReadTable.startedBy)
         var (result, remaining): ([[ReadRecord]], Int) = ([], limit)
         for period in periods {
-            let rows = try Row.fetchCursor(
-                statement, arguments: [period.device.sql, period.end.sql])
+            let rows: ReadingCursor = readings(of: period.device, startedBy: period.end.rawValue)
             var found: [ReadRecord] = []
             // Readings never overlap, so all after the first miss end earlier still.
-            while let read = try rows.next().map(readRecord), read.window.end >= period.start {
+            while let read = try rows.next(), read.window.end >= period.start {
                 guard found.count < remaining else { return result }
                 found.append(read)
             }

@@ -11,50 +11,33 @@ extension ChainAccess {
         back withdrawal: Withdrawal, by index: LogIndex, totals: inout TotalChanges
     ) throws {
         var devices: [DeviceID: (wh: UInt64, reads: UInt64)] = [:]
-        var count: UInt64 = 0
-        for (_, window) in withdrawal.windows where window.start < window.end {
-            let place: [any DatabaseValueConvertible] = [
-                window.device.sql, Int64(window.start.rawValue),
-            ]
+        let windows: [ReadWindow] = withdrawal.windows.map { $1 }.filter { $0.start < $0.end }
+        // A read from before a snapshot is not here, its energy is counted all the same.
+        for window in windows {
+            devices[window.device, default: (0, 0)].wh &-= window.energy.rawValue
+        }
+        let removed: [ReadRecord] = try removeReadings(windows)
+        for reading in removed {
+            let window: ReadWindow = reading.window
             try run(
-                """
-                INSERT INTO withdrawn SELECT \(ReadTable.columns), ?3 FROM read
-                WHERE \(ReadTable.key)
-                """, StatementArguments(place + [withdrawal.entry.sql]))
-            try run("DELETE FROM read WHERE \(ReadTable.key)", StatementArguments(place))
-            // A read from before a snapshot is not here, its energy is counted all the same.
-            let held = UInt64(db.changesCount)
-            try run(
-                """
-                DELETE FROM read_period
-                WHERE device = ?1 AND period = ?2 / \(ReadTable.periodSeconds) AND NOT EXISTS (
-                    SELECT 1 FROM read WHERE period = read_period.period AND device = ?1)
-                """, StatementArguments(place))
-            let sum = devices[window.device] ?? (0, 0)
-            devices[window.device] = (sum.wh &- window.energy.rawValue, sum.reads &- held)
-            count += held
+                "INSERT INTO withdrawn VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                [
+                    window.device.sql, window.start.sql, window.end.sql, window.energy.rawValue,
+                    window.kind.rawValue, reading.entry.sql, reading.row, withdrawal.entry.sql,
+                ])
+            devices[window.device, default: (0, 0)].reads &-= 1
         }
         try add(devices)
-        totals.add("reads", 0 &- count)
-        for placement in withdrawal.placements {
-            // A device below 0 says that its read is among those that were taken back.
-            try run(
-                """
-                UPDATE placement SET device = -device
-                WHERE project = ?1 AND vintage = ?2 AND offset = ?3
-                """,
-                [
-                    placement.series.project.sql, Int64(placement.series.vintage),
-                    Int64(bitPattern: placement.offset),
-                ])
-        }
+        totals.add("reads", 0 &- UInt64(removed.count))
+        try markWithdrawn(withdrawal.placements)
         for issue in withdrawal.filled {
-            try run(
-                "INSERT INTO placement VALUES (?1, ?2, ?3, ?4, 0, 0, ?5)",
-                [
-                    Int64(issue.project), Int64(issue.vintage), Int64(bitPattern: issue.offset),
-                    Int64(issue.length), index.sql,
-                ])
+            var writer: PlacementWriter = .init(
+                SeriesID(project: PoolID(issue.project), vintage: issue.vintage), self)
+            try writer.add(
+                PlacementRow(
+                    offset: issue.offset, length: issue.length, entry: index, device: 0,
+                    start: Timestamp(0)))
+            try writer.finish()
             totals.add("issued", issue.length)
         }
     }
@@ -93,20 +76,21 @@ extension ChainAccess {
     private func window(of row: ReadRow, by entry: LogIndex) throws -> ReadWindow {
         let isWhole = row.kind != .aggregate && row.start.rawValue > 0
         if !isWhole {
-            let current = """
-                \(ReadTable.ofDevice) AND \(ReadTable.starts(by: "?2")) AND end = ?2 AND entry = ?3
-                \(ReadTable.latestFirst)
-                """
-            let withdrawn = """
-                withdrawn WHERE device = ?1 AND start < ?2 AND end = ?2 AND entry = ?3
-                ORDER BY start DESC
-                """
-            for source in [current, withdrawn] {
-                let found = try Row.fetchOne(
-                    db, sql: "SELECT \(ReadTable.columns) FROM \(source) LIMIT 1",
-                    arguments: [row.device.sql, row.end.sql, entry.sql])
-                if let found { return readRecord(found).window }
+            if let current = try readings(
+                of: row.device, starting: 0..<row.end.rawValue, .latestFirst
+            ).next(),
+                current.window.end == row.end, current.entry == entry
+            {
+                return current.window
             }
+            let withdrawn: Row? = try Row.fetchOne(
+                db,
+                sql: """
+                    SELECT device, start, end, wh, kind, entry, row FROM withdrawn
+                    WHERE device = ?1 AND start < ?2 AND end = ?2 AND entry = ?3
+                    ORDER BY start DESC LIMIT 1
+                    """, arguments: [row.device.sql, row.end.sql, entry.sql])
+            if let withdrawn { return readRecord(withdrawn).window }
         }
         // A counter's first value has no window of its own.
         return ReadWindow(

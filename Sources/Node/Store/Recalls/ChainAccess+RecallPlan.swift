@@ -24,14 +24,10 @@ extension ChainAccess {
             }
             let energy: [Range<UInt64>] = try places.compactMap(whole.intersection).flatMap {
                 try self.energy(
-                    in: $0,
-                    where: """
-                        device IN (SELECT value FROM json_each(?5)) AND start >= ?6 AND start < ?7
-                        """,
-                    [
-                        "\(readings.devices.devices.map(\.rawValue))", readings.period.lowerBound,
-                        readings.period.upperBound,
-                    ])
+                    in: $0, from: readings.devices.devices.map(\.rawValue)
+                ) {
+                    readings.period.contains($0.start.rawValue)
+                }
             }
             chosen += try choose(among: Self.shares(of: energy, in: series), readings, at: time)
         }

@@ -129,11 +129,8 @@ final class RecallReader {
     {
         try RangeSet(
             access.energy(
-                in: range, where: "device = ?5 AND start >= ?6 AND start < ?7",
-                [
-                    device.sql, Int64(clamping: period.lowerBound),
-                    Int64(clamping: period.upperBound),
-                ]))
+                in: range, from: [device.rawValue]
+            ) { period.contains($0.start.rawValue) })
     }
 
     /// The cases about a device whose recalls are all final, unless the device was suspended

@@ -96,18 +96,17 @@ extension ChainAccess {
             var missing =
                 try self.project(PoolID(project))?.series
                 .reduce(0) { $0 &+ $1.value.issuedWattHours } ?? 0
-            let rows = try Row.fetchCursor(
-                db, sql: "SELECT start, length, entry, device FROM placement WHERE project = ?",
-                arguments: [Int64(bitPattern: project)])
+            let rows: some Cursor<PlacementRow> = try AnyCursor(seriesIDs(of: PoolID(project)))
+                .flatMap { try placements(of: $0) }
             while let row = try rows.next() {
-                let (start, length) = (unsigned(row[0]), unsigned(row[1]))
+                let length: UInt64 = row.length
                 missing &-= length
                 // Withdrawn energy has a device below 0, and energy that nobody generated has none.
-                guard row[3] as Int64 > 0 else { continue }
-                let device = DeviceID(unsigned(row[3]))
-                let month = UInt64(try months.month(of: device, at: Timestamp(start)).ordinal)
+                guard row.device > 0 else { continue }
+
+                let month = UInt64(try months.month(of: row.source, at: row.start).ordinal)
                 tallies.add(.reservedByMonth, ChainAccess.key(project, month), length)
-                let index = LogIndex(unsigned(row[2]))
+                let index: LogIndex = row.entry
                 if entry?.index != index { entry = try lineageEntry(at: index, meeting: []) }
                 if let entry, entry.time.rawValue > end {
                     tallies.add(.lateByMonth, ChainAccess.key(project, month), length)

@@ -85,9 +85,7 @@ extension ChainAccess {
         guard try base() != nil, try !isAttested(series),
             let issued = try message(ProtoSeriesValue.self, for: .series(series))?.issuedWattHours
         else { return nil }
-        let first: UInt64? = try UInt64.fetchOne(
-            db, sql: "SELECT min(offset) FROM placement WHERE project = ? AND vintage = ?",
-            arguments: [series.project.sql, Int64(series.vintage)])
+        let first: UInt64? = try placements(of: series).next()?.offset
         let end: UInt64 = first ?? issued
         return end > 0 ? 0..<end : nil
     }

@@ -22,7 +22,10 @@ package enum NodeFiles {
     /// it ends, and so may the record of votes: an authority would sign twice and could not know.
     ///
     /// - Throws: ``ClientFailure/failed(_:)`` that names the file.
-    static func openChain(at path: String, _ genesis: GenesisDocument) throws -> ChainStore {
+    static func openChain(
+        at path: String, _ genesis: GenesisDocument,
+        progress: @escaping @Sendable (Int) -> Void = { _ in }
+    ) throws -> ChainStore {
         let files = FileManager.default
         guard !files.fileExists(atPath: path + "-shm") || files.fileExists(atPath: path + "-wal")
         else {
@@ -30,7 +33,7 @@ package enum NodeFiles {
                 "\(path)-wal is missing, which holds the newest blocks: put it back, or restore")
         }
         do {
-            return try ChainStore(path: path, genesis: genesis, creating: false)
+            return try ChainStore(path: path, genesis: genesis, creating: false, progress: progress)
         } catch let error as StoreError {
             if case .missing = error { throw error }
             throw ClientFailure.failed("\(path): \(error)")

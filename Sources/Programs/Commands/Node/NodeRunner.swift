@@ -37,7 +37,10 @@ enum NodeRunner {
                 || configuration.voteKey != nil)
         let shares = ShareBook(configuration.shares)
         let genesis = try GenesisFile.load(configuration.genesis)
-        let store = try NodeFiles.openChain(at: NodeFiles.chain(configuration.data), genesis)
+        let store = try NodeFiles.openChain(at: NodeFiles.chain(configuration.data), genesis) {
+            [logger] in
+            logger.notice("converting readings", metadata: ["percent": "\($0)"])
+        }
         let profiles = try registry(at: NodeFiles.registry(configuration.data))
         let authority = try authority(configuration, network: genesis.hash)
         var node = try DRECNode(

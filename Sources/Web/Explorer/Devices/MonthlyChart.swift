@@ -95,8 +95,8 @@ struct MonthlyChart {
             ? .empty
             : tr(
                 """
-                <b>Older issuance is only partly counted here:</b> it is in too many entries or \
-                lots, or in ones that this node does not store.
+                <b>Older redemptions are only partly counted here:</b> the energy is in too \
+                many lots.
                 """
             )
     }
