@@ -128,6 +128,10 @@ package struct PaymentFile: Sendable {
             throw table.unsuitable(
                 Phrase("This file has over a million payments: split it by devices."))
         }
+        if header == nil, rows.first?.fields.contains(where: { $0.nameKey == "paymentid" }) == true
+        {
+            throw table.unsuitable(Phrase("Payments need the field paidAt, also to reverse them."))
+        }
         return header.map { ($0, rows) }
     }
 

@@ -7,9 +7,12 @@ extension ImportProblem {
 
     /// The message for a token's client, which names the query parameters that settle it.
     package var parameterText: String {
+        let replacing: String =
+            remedy == .replace
+            ? "Use ?replace=yes." : "If the row is right, confirm it with ?replace=yes."
         let advice: String? =
             remedy == .replace || remedy?.isConfirmation == true
-            ? "Use ?replace=yes."
+            ? replacing
             : answers.advice(
                 name: { "?\($0.rawValue)" },
                 setting: { "?\($0.choice.rawValue)=\($0.value ?? "…")" })

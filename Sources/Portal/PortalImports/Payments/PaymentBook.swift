@@ -65,20 +65,27 @@ struct PaymentBook {
     }
 
     /// - Parameter retry: the time for periods that are over and not handled.
-    func save(
-        for device: DeviceWindow.Device, addsUp: Bool, at now: Timestamp, retry: Timestamp,
-        _ db: Database
-    ) throws {
+    func row(for device: DeviceWindow.Device, addsUp: Bool, at now: Timestamp, retry: Timestamp)
+        -> StatementArguments
+    {
         let time: PaidTime = time(addsUp: addsUp, at: now)
         let payments: Data = Self.pack(
             history.sent.flatMap { [$0.id, $0.paid.rawValue, UInt64($0.days)] })
         let periods: Data = Self.pack(
             handled.ranges.flatMap { [$0.lowerBound.rawValue, $0.upperBound.rawValue] })
-        try db.cachedStatement(sql: "INSERT OR REPLACE INTO payer VALUES (?, ?, ?, ?, ?, ?)")
-            .execute(arguments: [
-                device.number, device.ownerNumber, device.nameHash, payments, periods,
-                (time.new.isEmpty ? time.due : retry)?.rawValue,
-            ])
+        return [
+            device.number, device.ownerNumber, device.nameHash, payments, periods,
+            (time.new.isEmpty ? time.due : retry)?.rawValue,
+        ]
+    }
+
+    static func save(_ rows: [StatementArguments], _ db: Database) throws {
+        let statement: Statement = try db.cachedStatement(
+            sql: "INSERT OR REPLACE INTO payer VALUES (?, ?, ?, ?, ?, ?)")
+        for row in rows {
+            statement.setUncheckedArguments(row)
+            try statement.execute()
+        }
     }
 
     private static func pack(_ numbers: [UInt64]) -> Data {

@@ -24,13 +24,16 @@ extension PortalContext {
             try await store.queue.write { db in
                 var books: [DeviceID: PaymentBook] = try PaymentBook.load(
                     batch.map(\.device.id), db)
+                var rows: [StatementArguments] = []
                 for payer in batch {
                     var book: PaymentBook = books[payer.device.id, default: .init()]
                     book.history.add(payer.payments)
                     book.handled.formUnion(payer.handled)
-                    try book.save(for: payer.device, addsUp: payer.addsUp, at: now, retry: now, db)
+                    rows.append(
+                        book.row(for: payer.device, addsUp: payer.addsUp, at: now, retry: now))
                     books[payer.device.id] = book
                 }
+                try PaymentBook.save(rows, db)
             }
         }
     }

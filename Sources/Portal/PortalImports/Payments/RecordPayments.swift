@@ -64,7 +64,11 @@ package struct RecordPayments: Routine {
             let hasNoAccess: Bool = [.notAuthorised, .keyRemoved].contains(reason.code)
             problem =
                 hasNoAccess
-                ? Phrase("Their sender has lost its access. Send any payment again.")
+                ? Phrase(
+                    """
+                    Their sender has lost its access to {account}. They wait until the next \
+                    payment is sent for it.
+                    """, ["account": owner.description])
                 : reason.phrase
             retry = now.rawValue + Timestamp.secondsPerDay
         }
@@ -140,15 +144,18 @@ package struct RecordPayments: Routine {
     ) async throws {
         try await context.store.queue.write { db in
             let books: [DeviceID: PaymentBook] = try PaymentBook.load(devices.map(\.id), db)
+            var rows: [StatementArguments] = []
             for device in devices {
                 guard var book = books[device.id], let time = done[device.id] else { continue }
                 book.handled.formUnion(time)
                 let pause: UInt64 =
                     time == RangeSet(planned[device.id, default: []]) ? 1 : Timestamp.secondsPerDay
-                try book.save(
-                    for: device, addsUp: addsUp, at: now, retry: Timestamp(now.rawValue + pause), db
-                )
+                rows.append(
+                    book.row(
+                        for: device, addsUp: addsUp, at: now, retry: Timestamp(now.rawValue + pause)
+                    ))
             }
+            try PaymentBook.save(rows, db)
         }
     }
 }

@@ -135,6 +135,12 @@ extension ImportResult {
             ),
             (file.blankRows, running),
             (
+                payments.carriedRows,
+                Phrase(
+                    "Late payments whose remaining days the portal records afterwards: {rows}.",
+                    ["rows": payments.carriedRows])
+            ),
+            (
                 payments.overstated.count,
                 Phrase(
                     "Withdraw or replace the readings whose payment was taken back: {devices}.",

@@ -70,6 +70,11 @@ package struct PaymentImport: Sendable {
             }
         }
 
+        /// Whether a row's days are new, and add to those of payments that the portal has.
+        func isCarried(_ row: PaymentFile.Payment) -> Bool {
+            payer.addsUp && !earlier.isEmpty && !earlier.contains(row.start)
+        }
+
         var span: DevicePeriod {
             let own: [Timestamp] = rows.flatMap {
                 [$0.start, periods[$0.start]?.upperBound ?? $0.start]
@@ -80,7 +85,19 @@ package struct PaymentImport: Sendable {
         }
     }
 
+    /// A batch of the file's devices, with what the ledger and the portal have of them.
+    private struct Batch {
+        var devices: [Device] = []
+        var readings: [DeviceID: [RecordedReads.Read]] = [:]
+        var tooLate: [PaymentFile.Payment] = []
+        var ofUnknownDevices: [PaymentFile.Payment] = []
+    }
+
     private(set) var file: PaymentFile
+    /// Saves the import of the readings a second look-up.
+    private(set) var resolved: [ExternalID: ResolvedDevice] = [:]
+    /// Late payments that have moved the days of recorded ones.
+    private(set) var carriedRows: Int = 0
     package private(set) var payers: [Payer] = []
     /// The devices with readings whose payment was reversed or changed.
     private(set) var overstated: [DeviceID] = []
@@ -88,7 +105,7 @@ package struct PaymentImport: Sendable {
     private let client: NodeClient
     let isKept: Bool
 
-    init(_ file: PaymentFile, _ recorded: inout RecordedReads) async throws {
+    init(_ file: PaymentFile, _ recorded: RecordedReads) async throws {
         self.file = file
         client = recorded.client
         isKept = recorded.earlierPayments != nil
@@ -97,51 +114,63 @@ package struct PaymentImport: Sendable {
         let byDevice: [[PaymentFile.Payment]] = Dictionary(
             grouping: file.reversals + file.payments, by: \.device
         ).values.sorted { $0[0].line < $1[0].line }
-        for batch in byDevice.batched(upTo: DevicePeriod.requestLimit) {
-            recorded.forgetDevices()
-            let devices: [Device] = try await devices(of: batch, &recorded)
-            let reads: [DeviceID: [RecordedReads.Read]] = try await recorded.reads(
-                touching: devices.map(\.span))
-            for device in devices {
+        try await deriveAll(byDevice, recorded)
+    }
+
+    private mutating func deriveAll(_ byDevice: [[PaymentFile.Payment]], _ recorded: RecordedReads)
+        async throws
+    {
+        try await forEachAhead(byDevice.batched(upTo: DevicePeriod.requestLimit), atMost: 3) {
+            try await Self.lookUp($0, recorded)
+        } take: { _, batch in
+            for row in batch.tooLate where row.days > 0 {
+                file.refuse(row, Phrase("The payment’s time is over a month ahead."))
+            }
+            // The importer refuses them as it does any row of an unknown device.
+            for row in batch.ofUnknownDevices where row.days > 0 {
+                file.derive([(row.start..<row.end, .zero)], from: row)
+            }
+            for device in batch.devices {
+                resolved[device.rows[0].device] = device.facts
+                let readings: [Reading] = batch.readings[device.facts.id, default: []].map {
+                    ($0.row.start..<$0.row.end, $0.row.energy)
+                }
                 try await derive(
-                    device,
-                    reads[device.facts.id, default: []].map {
-                        ($0.row.start..<$0.row.end, $0.row.energy)
-                    }.sorted { $0.period.lowerBound < $1.period.lowerBound })
+                    device, readings.sorted { $0.period.lowerBound < $1.period.lowerBound })
             }
         }
     }
 
-    private mutating func devices(
-        of batch: [[PaymentFile.Payment]], _ recorded: inout RecordedReads
-    ) async throws -> [Device] {
+    private static func lookUp(_ batch: [[PaymentFile.Payment]], _ source: RecordedReads)
+        async throws -> Batch
+    {
+        var recorded: RecordedReads = source
+        let client: NodeClient = source.client
+        var found: Batch = .init()
         try await recorded.resolve(batch.map { $0[0].device })
         var known: [(facts: ResolvedDevice, rows: [PaymentFile.Payment])] = []
         let horizon: UInt64 = client.clock.seconds + PaymentFile.usualDays * Timestamp.secondsPerDay
         for var rows in batch {
-            for row in rows where row.days > 0 && row.start.rawValue > horizon {
-                file.refuse(row, Phrase("The payment’s time is over a month ahead."))
-            }
+            found.tooLate += rows.filter { $0.start.rawValue > horizon }
             rows.removeAll { $0.start.rawValue > horizon }
             guard !rows.isEmpty else { continue }
             if let facts = try await recorded.device(rows[0].device) {
                 known.append((facts, rows))
             } else {
-                // The importer refuses them as it does any row of an unknown device.
-                for row in rows where row.days > 0 {
-                    file.derive([(row.start..<row.end, .zero)], from: row)
-                }
+                found.ofUnknownDevices += rows
             }
         }
         let adding: Set<AccountID> = try await client.addingCredit(
             among: Set(known.map(\.facts.owner)))
         let histories: [DeviceID: PaymentHistory] =
             try await recorded.earlierPayments?(known.map(\.facts.id)) ?? [:]
-        return known.map {
+        found.devices = known.map {
             Device(
                 $0, $1, after: histories[$0.id, default: .init()], addsUp: adding.contains($0.owner)
             )
         }
+        found.readings = try await recorded.reads(touching: found.devices.map(\.span))
+        return found
     }
 
     private mutating func derive(_ device: Device, _ recorded: [Reading]) async throws {
@@ -200,6 +229,7 @@ package struct PaymentImport: Sendable {
             if isOver { payer.handled.insert(contentsOf: own) }
             let new: [Reading] = isOver ? readings(in: own, of: row, device, near, details) : []
             file.derive(new, from: row)
+            if !new.isEmpty, !near.isEmpty, device.isCarried(row) { carriedRows += 1 }
             previous = (row.start, new)
         }
         if isKept, !payer.payments.isEmpty { payers.append(payer) }
@@ -237,8 +267,7 @@ package struct PaymentImport: Sendable {
             .ranges.filter { $0.upperBound > device.facts.commissioned }
         // Time that is all recorded is known, unless the new days now follow those of later
         // payments.
-        let isCarried: Bool =
-            device.payer.addsUp && !device.earlier.isEmpty && !device.earlier.contains(row.start)
-        return free.isEmpty && !isCarried ? [first] : free.map { ($0, rule.energy($0, details)) }
+        return free.isEmpty && !device.isCarried(row)
+            ? [first] : free.map { ($0, rule.energy($0, details)) }
     }
 }

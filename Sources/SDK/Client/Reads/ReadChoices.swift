@@ -120,7 +120,7 @@ extension RecordedReads {
         var options = options
         let table = try table.opening(sheet: options.sheet)
         if let payments = try PaymentFile(table, options) {
-            let derived: PaymentImport = try await .init(payments, &self)
+            let derived: PaymentImport = try await .init(payments, self)
             paymentImport = derived
             self.payments = payments.payments.reduce(into: [:]) {
                 $0[$1.device, default: []].insert($1.start)

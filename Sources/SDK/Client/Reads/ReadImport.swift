@@ -244,8 +244,9 @@ package struct ReadImport: Sendable {
         _ records: [Intake.ReadRecord], _ aside: inout SetAside
     ) async throws -> [Intake.ReadRecord] {
         var records = records
-        while !records.isEmpty {
-            let (whole, _) = whole(records)
+        var untried: [Intake.ReadRecord] = records
+        while !untried.isEmpty {
+            let (whole, _) = whole(untried)
             let refusals = try await signer.client.refusedRows(
                 try rows(whole), account: signer.account, isDeferred: plan.isDeferred)
             if refusals.isEmpty { break }
@@ -295,6 +296,9 @@ package struct ReadImport: Sendable {
             }
             let places = Set(refused.map(\.record.place)).subtracting(freed)
             records.removeAll { places.contains($0.place) || aside.stops($0) }
+            // A dry run judges each device by its own rows.
+            let changed: Set<ExternalID> = .init(refused.map(\.record.externalID))
+            untried = records.filter { changed.contains($0.externalID) }
         }
         return records
     }

@@ -89,6 +89,10 @@ package struct RecordedReads: Sendable {
         try await clients?.prepare(for: new)
         var hashes: [(id: ExternalID, hash: Digest)] = []
         for id in new {
+            if let device = paymentImport?.resolved[id] {
+                devices[id] = device
+                continue
+            }
             guard let owner = try await owner(of: id) else {
                 devices[id] = .some(nil)
                 continue

@@ -42,7 +42,7 @@ package struct PaidTime: Sendable {
         for period in periods where due == nil {
             if period.upperBound > now {
                 due = period.upperBound
-            } else {
+            } else if !old.ranges.contains(where: { $0.contains(period) }) {
                 new += RangeSet(period).subtracting(old).ranges
                 handled.insert(contentsOf: period)
             }
