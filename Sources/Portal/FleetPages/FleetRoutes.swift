@@ -48,7 +48,9 @@ package struct FleetRoutes: Sendable {
         router.post(.devices) { try await DevicesPage(visit: $0).register($0.values) }
         router.get(.closeDevices) { _ in .redirect(.devices) }
         router.post(.closeDevices) { try await DeviceClosing(visit: $0).close($0.values) }
-        router.get(.device.route) { try await DevicePage(visit: $0, jobs: jobs).page($0.id) }
+        router.get(.device.route) {
+            try await DevicePage(visit: $0, jobs: jobs).page($0.id, notice: $0.form.notice)
+        }
         router.post(.device.route) {
             try await DevicePage(visit: $0, jobs: jobs).change($0.id, $0.values)
         }

@@ -102,6 +102,7 @@ package struct Business: Sendable {
         case .extend: try await extend(&input)
         case .closeDevices: try await closeDevices(&input)
         case .issue: try await issueAll()
+        case .withdrawReadings: try await withdrawReadings(&input)
         case .acceptReservation: try await answerReservation(&input, declines: false)
         case .declineReservation: try await answerReservation(&input, declines: true)
         case .drawSample: try await drawSample(&input)
@@ -124,6 +125,7 @@ package struct Business: Sendable {
         case .reject: try await consequences(ofRejecting: &input)
         case .replace: try await consequences(ofReplacing: &input)
         case .changeSponsor: try await consequences(ofLeaving: &input)
+        case .withdrawReadings: try await consequences(ofWithdrawing: &input)
         default: nil
         }
     }

@@ -156,6 +156,19 @@ def test_a_corrected_payment_counts_once(story):
     days = {lantern.sold + day * DAY for day in (*range(10), *range(61, 66))}
     poll(lambda: str(story.periods(lantern)), lambda: story.recorded_days(lantern) == days)
 
+    period = {"from": str((lantern.sold + 5 * DAY).date()), "until": str((lantern.sold + 10 * DAY).date())}
+
+    def withdraw(status, **fields):
+        body = {"devices": lantern.name, **period, **fields}
+        return story.program.send(story.clients["KEN"], "readings-withdraw", body, status=status)
+
+    assert list(withdraw(422)["fields"]) == ["confirmed"]
+    assert list(withdraw(422, until=period["from"], confirmed="yes")["fields"]) == ["until"]
+    assert story.recorded_days(lantern) == days
+    withdraw(200, confirmed="yes")
+    assert story.recorded_days(lantern) == days - {lantern.sold + day * DAY for day in range(5, 10)}
+    assert list(withdraw(422, confirmed="yes")["fields"]) == ["from"]
+
 
 def test_a_recall_ends_a_standing_approval(story):
     story.three_clients_join()

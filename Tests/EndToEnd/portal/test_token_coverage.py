@@ -31,7 +31,7 @@ EXCEPTIONS = {
     "|account (approve|suspend)",
     "operators run it beside the node": "(node|bench|portal|platform) .*",
     "access and private data are left to people": "account (keys .*|delegation .*|take-over|admit)|.* profile .*",
-    "it mends a rare mistake or event": "readings withdraw|write-off|attestation revoke|reservation change"
+    "it mends a rare mistake or event": "write-off|attestation revoke|reservation change"
     "|device (sell|take-over|replace-meter)",
     "a person must read the evidence": "review queue|inspection visits|registry (record.*|refuse|cancel|retired)",
     "programs sell by invoice, not for EDM": "(offer|units) .*",

@@ -44,6 +44,7 @@ package enum Procedure: String, CaseIterable, Sendable {
     case share = "sale-share"
     case closeDevices = "device-close"
     case issue = "readings-issue"
+    case withdrawReadings = "readings-withdraw"
     case acceptReservation = "reservation-accept"
     case declineReservation = "reservation-decline"
 
@@ -97,6 +98,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .extend: "As the buyer of future energy, ask for the project's new devices too."
         case .closeDevices: "Close devices for good. Those that are closed are left alone."
         case .issue: "Issue all readings that are deferred, released, attested or approved by now."
+        case .withdrawReadings: "Withdraw some devices' readings, and the D-RECs with their energy."
         case .acceptReservation: "Commit devices to a reservation; by default all that it asks for."
         case .declineReservation: "Decline a reservation, or some of its devices."
         }
@@ -111,7 +113,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .finishStep: .certificates
         case .recordVisit, .publishInspection: .inspection
         case .release, .acceptReservation, .declineReservation: .reservation
-        case .openRecall, .closeDevices: .devices
+        case .openRecall, .closeDevices, .withdrawReadings: .devices
         case .confirmRecall, .appeal, .uphold, .dismiss, .replace: .recall
         case .withdraw, .approve, .reject: .document
         case .suspend, .reinstate: .device
@@ -166,6 +168,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .veto: [.owner]
         case .openRecall: [.from, .until, .note, .to]
         case .confirmRecall: [.note, .confirmed]
+        case .withdrawReadings: [.from, .until, .confirmed]
         case .drawSample: [.from, .until, .draws, .producer, .buyer, .deadline]
         case .recordVisit: [.device, .outcome, .supported, .note]
         case .publishInspection: [.confirmed]
@@ -192,8 +195,12 @@ package enum Procedure: String, CaseIterable, Sendable {
         case (.replace, .devices): "As the producer: give only D-RECs of these devices."
         case (.replace, .settled): "As a holder: waive a final debt, for instance after a refund."
         case (.approve, .confirmed): "Revised papers need this, or their commitment."
+        case (.withdrawReadings, .from):
+            "The first day. A reading belongs to the local day of its middle."
+        case (.withdrawReadings, .confirmed):
+            "Without it the response only states what would be withdrawn."
         case (.drawSample, .from): "The first day of the energy to inspect."
-        case (.drawSample, .until): "The day before which it ends."
+        case (.drawSample, .until), (.withdrawReadings, .until): "The day before which it ends."
         case (.recordVisit, .note): "What you saw. The owner and the initiative read it."
         case (.publishInspection, .confirmed): "Without it the response only states the bound."
         case (.approve, .document), (.reject, .document):
@@ -219,7 +226,7 @@ package enum Procedure: String, CaseIterable, Sendable {
     package var roles: KeyRoles {
         switch self {
         case .publish, .openFacility, .closeDevices: .devices
-        case .issue: .metering
+        case .issue, .withdrawReadings: .metering
         case .declare: [.devices, .trading]
         case .finishStep: [.devices, .trading, .attesting]
         case .send: [.admin, .devices, .attesting]

@@ -101,7 +101,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .from:
             (
                 Phrase("First day"),
-                Phrase("Earlier readings are not covered. By default each device’s registration.")
+                Phrase("Earlier readings are not covered. If empty: each device’s registration.")
             )
         case .meters:
             (

@@ -4,6 +4,7 @@ import Foundation
 import HTTPTypes
 import Intake
 import Ledger
+import LedgerSchema
 import Localization
 import Markup
 import PortalCore
@@ -28,6 +29,7 @@ struct DeviceModel: Sendable {
     /// Of the owner and the buyers.
     var accounts = AccountNames()
     var mayErase = false
+    var mayWithdraw: Bool = false
 }
 
 /// Shows and changes one device.
@@ -59,6 +61,8 @@ struct DevicePage: VisitorPage {
         else { return nil }
         var model = DeviceModel(now: context.clock.now, device: device, roles: roles)
         model.name = try await store.names(of: [device])[id]
+        model.mayWithdraw =
+            device.owner == visitor.account && roles.contains(.metering) && device.readCount > 0
         model.mayErase =
             device.owner == visitor.account && DeviceErasure(visit: visit, jobs: jobs).isAllowed
         return model
@@ -85,6 +89,13 @@ struct DevicePage: VisitorPage {
 
     func change(_ text: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let model = try await find(text) else { return Self.unknown }
+        if values["do"] == Procedure.withdrawReadings.rawValue {
+            var form: FileForm = .init()
+            form.values = values
+            return try await perform(form, at: .device(model.device.id)) {
+                try await page(text, $0.values, problems: $0.problems, notice: $0.notice)
+            }
+        }
         guard let form = DeviceForms.Form(rawValue: values["do"]) else {
             return try await values["do"] == "erase" ? erase(model, values) : page(text)
         }

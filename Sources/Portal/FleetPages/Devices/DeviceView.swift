@@ -30,6 +30,7 @@ struct DeviceView {
             scheduled, "\(model.promises.map(promise))", weakMonths,
             model.months.isEmpty ? facts : .split(chart, aside: facts),
             hasForms ? DeviceForms(model: model, values: values, problems: problems).html : .empty,
+            model.mayWithdraw ? withdrawal : .empty,
             model.mayErase ? DeviceErasureView(device: device.id).section : .empty,
         ]
         return PortalPage(
@@ -37,6 +38,20 @@ struct DeviceView {
             subtitle: "\(user: model.accounts[device.owner]) · \(number)",
             actions: .linkButton("/devices/\(number)", tr("Public page and readings")),
             hasProblems: !problems.isEmpty, body: "\(sections)")
+    }
+
+    private var withdrawal: HTML {
+        let form: ProcedureForm = .init(
+            .withdrawReadings, at: .device(device.id),
+            FormState(values: values, problems: problems), fixed: [.devices: device.id.description])
+        let days: HTML = .fields([
+            form.field(.from, isRequired: true, hint: .empty),
+            form.field(.until, label: tr("First day to keep"), isRequired: true, hint: .empty),
+        ])
+        return .card(
+            tr("Wrong readings"),
+            note: tr("To replace them, <a>upload a correction</a> instead.", link: .readings),
+            form.folded(tr("Withdraw readings"), tr("Withdraw readings…"), days))
     }
 
     private var suspension: HTML {
@@ -81,7 +96,7 @@ struct DeviceView {
             (tr("Grid"), HTML(device.gridConnection.phrase)),
             (tr("Its readings come from"), HTML(device.dataSource.phrase)),
             (tr("Commissioning date"), .date(device.commissioned)),
-            (energyLabel, "\(grouped: device.wattHours / WattHours.perDREC) kWh"),
+            (energyLabel, "\(decimal: device.wattHours.thousandth) kWh"),
         ]
         return .card(tr("Details"), .amounts(rows))
     }
