@@ -300,7 +300,10 @@ class AggregatorJourney:
         cancelled = self.order(kilowattHours=str(quantity))
         self.send("sale-accept", {**cancelled, **INVOICE, "invoiceNumber": "1"})
         self.buyer.send(self.ids["buyer"], "sale-cancel", cancelled)
+        task = re.compile(rf'(?s)id="next"(?:(?!</section>).)*/my/sales/{cancelled["sale"]}"')
+        assert task.search(self.logged_in("aggregator").ask("GET", "/my")[2])
         self.send("sale-share", cancelled)
+        assert not task.search(self.users["aggregator"].ask("GET", "/my")[2])
         assert self.stocks() == before
         self.check_shares(cancelled, dict.fromkeys(before, 0))
         sale = self.order(kilowattHours=str(quantity))

@@ -1,10 +1,11 @@
-"""What papers show of a device, and an approval that overtakes an upload."""
+"""An owner's devices in the portal: their papers, previews and remedies."""
 
 import datetime
 import re
 
 from harness.document_author import DocumentAuthor
-from harness.portal_client import PortalNetwork
+from harness.portal_client import Client, PortalNetwork
+from harness.running_network import REFUSED
 
 NAME, ADDRESS = "Wanjiru-roof", "Acacia Lane 7"
 
@@ -63,3 +64,35 @@ class DevicePaperTests(PortalNetwork):
             papers = f"/my/papers/{self.send_papers(owner, device, reviewer)}"
             self.assertEqual(shown | private(user, papers), expected)
             self.assertEqual(private(judge, papers), expected)
+
+    def test_an_owner_withdraws_one_local_day(self):
+        owner = self.register("developer")[1]
+        device = self.roof(owner)
+        days = [datetime.date.today() - datetime.timedelta(ago) for ago in range(6, 2, -1)]
+        rows = "".join(f"{NAME},{days[n]}T00:00+03:00,{days[n + 1]}T00:00+03:00,{n + 1}0000\n" for n in range(3))
+        self.drec("readings", "submit", self.write("days.csv", "device,start,end,wh\n" + rows), *owner)
+        user, path = self.member("withdrawer", owner), f"/my/devices/{device}"
+        assert 'value="readings-withdraw"' in user.ask("GET", path)[2]
+        form = {"do": "readings-withdraw", "devices": device, "from": days[1], "until": days[2]}
+        for more, status, left in ({}, 200, 60_000), ({"sure": "yes"}, 303, 40_000), ({"sure": "yes"}, 422, 40_000):
+            self.assertEqual(user.ask("POST", path, form | more)[0], status)
+            self.assertEqual(self.json("device", "show", device)["wattHours"], left)
+
+    def test_an_aggregator_is_offered_the_devices_that_it_may_sell(self):
+        account, aggregator = self.register("aggregator")
+        devices = {}
+        for roles in "devices", "trading":
+            owner = self.register("developer")[1]
+            devices[roles] = self.roof(owner)
+            self.drec("account", "delegation", "set", account, "--roles", roles, *owner)
+        page = self.member("bundler", aggregator).ask("GET", "/my/projects/new")[2]
+        self.assertEqual(re.search(r'name="devices"[^>]*value="([^"]*)"', page)[1], devices["trading"])
+
+    def test_a_report_may_name_an_invoice_or_a_series(self):
+        for about, status in ("2027-001", 200), ("DREC101-2026", 200), ("4711", 200), ("", 422):
+            answer = Client(self.port).ask("POST", "/my/report", {"about": about, "text": "It is wrong"})
+            self.assertEqual(answer[0], status, about)
+
+    def test_a_reversal_without_its_time_names_the_field(self):
+        table = self.write("reversal.csv", f"deviceExternalId,paymentId,status\n{NAME},7,reversed\n")
+        self.drec("readings", "submit", table, *self.developer, code=REFUSED, says="paidAt")

@@ -130,6 +130,12 @@ def send_papers(owner):
     owner.page.click("main .primary")
     assert owner.page.locator("[name=keptFile]:checked").count() == 2
     owner.press()
+    # These two clicks are optional, so they are not counted.
+    owner.page.get_by_text("Add the missing papers").click()
+    owner.choose("commissioning", "report.pdf", b"%PDF-1.7 report")
+    owner.look("missing-papers")
+    owner.page.get_by_role("button", name="Send the papers").click()
+    owner.sees("2 of 4")
     owner.menu("Overview")
     assert "Keel-auditor" in owner.page.inner_text("#next")
     assert not owner.page.locator("#next .button").count()
@@ -192,3 +198,6 @@ def test_from_applying_to_earnings(network, browser):
     assert owner.clicks <= 22
     owner.menu("Overview")
     assert not owner.page.locator("#checklist").count()
+    owner.visit("/my/devices/D1")
+    owner.page.get_by_text("Withdraw readings", exact=True).click()
+    owner.look("withdrawal")

@@ -66,7 +66,8 @@ package struct DeviceProgress: Sendable {
 package struct AccountMilestones: Sendable {
     package var hasProject: Bool = false
     package var hasSold: Bool = false
-    package var hasRequested: Bool = false
+    /// Whether its sponsor has a project page, and may sell for it.
+    package var sellsThroughSponsor: Bool = false
     package var hasReport: Bool = false
     package var hasReviewed: Bool = false
     package var hasSponsored: Bool = false
@@ -75,6 +76,8 @@ package struct AccountMilestones: Sendable {
     package var networkHasReviewer: Bool = false
     /// Its latest purchases and sales, except those that the ledger shows to have ended.
     package var openSales: [LogIndex] = []
+    /// The cancelled ones among them whose D-RECs it still holds, although others produced them.
+    package var unreturnedSales: Set<LogIndex> = []
 
     package init() {}
 }

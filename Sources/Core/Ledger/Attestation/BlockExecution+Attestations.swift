@@ -125,7 +125,9 @@ extension BlockExecution {
     /// - Parameter toIssue: whether attestors must still be listed. A listing ends every year,
     /// which
     ///   takes nothing from energy that was issued.
-    func missingQuorum(of value: ProtoVerificationValue, toIssue: Bool) throws -> AttestorRole? {
+    package func missingQuorum(of value: ProtoVerificationValue, toIssue: Bool) throws
+        -> AttestorRole?
+    {
         var counts: [AttestorRole: UInt32] = [:]
         for attestation in value.attestations where attestation.revokedAt == 0 {
             let id = AccountID(attestation.account)

@@ -32,23 +32,29 @@ extension ChainAccess: ProgressQueries {
                     run(facet, UInt64(value), descending: true),
                 ], limit: limit)
         }
-        func written(_ kind: ProtoDocumentKind, limit: Int = 1) throws -> [UInt64] {
-            try latest(.documentAuthor, .documentKind, kind.rawValue, limit: limit)
-        }
+
         func hasSigned(_ action: ActionName) throws -> Bool {
             try !entries(action, of: account, after: 0, limit: 1).isEmpty
         }
         var found: AccountMilestones = .init()
-        found.hasProject = try written(.page, limit: .max).contains {
-            try document(LogIndex($0))?.withdrawn == false
+        found.hasProject = try hasProject(account)
+        if let sponsor = try self.account(account).map({ AccountID($0.sponsor) }) {
+            found.sellsThroughSponsor =
+                try sells(sponsor, for: account, at: time) && hasProject(sponsor)
         }
         found.hasSold =
             try !latest(.saleSeller, .saleStatus, ProtoSaleStatus.delivered.rawValue).isEmpty
             || entries(.answerReservation, of: account, after: 0, limit: Self.latestSales).contains
             { !$0.body.answerReservation.declined }
-        found.hasRequested = try !written(.request).isEmpty
+        if found.sellsThroughSponsor,
+            try !latest(.documentParty, .documentKind, ProtoDocumentKind.share.rawValue).isEmpty
+        {
+            found.hasSold = true
+        }
         found.hasReport = try hasSigned(.recordClaim)
-        found.hasReviewed = try !papers(of: account).isEmpty && hasSigned(.reviewDocument)
+        found.hasReviewed =
+            try !latest(.documentParty, .documentKind, ProtoDocumentKind.evidence.rawValue).isEmpty
+            && hasSigned(.reviewDocument)
         found.hasSponsored = try !sums(.sponsored, of: account).isEmpty
         found.isRegistrar = try !programmes(of: account).isEmpty
         found.hasAnsweredRequest = try hasSigned(.anchorCertificates)
@@ -58,12 +64,40 @@ extension ChainAccess: ProgressQueries {
                 try standing(ofReviewer: AccountID($0)) == .active
             }
         }
-        found.openSales = try latest(
+        let sales: [LogIndex] = try latest(
             .documentParty, .documentStarts, ProtoDocumentKind.request.rawValue,
             limit: Self.latestSales
         )
-        .map { LogIndex($0) }.filter { try mayBeOpen(sale: $0, at: time) }
+        .map { LogIndex($0) }
+        found.unreturnedSales = Set(
+            try sales.filter { try isUnreturned(sale: $0, by: account, at: time) })
+        found.openSales = try sales.filter {
+            try found.unreturnedSales.contains($0) || mayBeOpen(sale: $0, at: time)
+        }
         return found
+    }
+
+    private func hasProject(_ author: AccountID) throws -> Bool {
+        try items(in: [
+            run(.documentAuthor, author.rawValue, descending: true),
+            run(.documentKind, UInt64(ProtoDocumentKind.page.rawValue), descending: true),
+        ])
+        .contains { try document(LogIndex($0))?.withdrawn == false }
+    }
+
+    private func isUnreturned(sale number: LogIndex, by seller: AccountID, at time: Timestamp)
+        throws -> Bool
+    {
+        // The state drops the ranges of a sale that has ended.
+        guard let sale = try thread(of: number)?.sales.first, sale.value.status == .cancelled,
+            sale.value.seller == seller.rawValue,
+            let opening = try transaction(at: sale.entry)?.body.openSale
+        else { return false }
+        let others: [DRECRange] = try ranges(opening.ranges.compactMap(DRECRange.init)) {
+            $0.owner != seller.rawValue
+        }
+        return try !others.isEmpty
+            && !available(to: seller, at: time).intersecting(others.merged).isEmpty
     }
 
     private func mayBeOpen(sale number: LogIndex, at time: Timestamp) throws -> Bool {

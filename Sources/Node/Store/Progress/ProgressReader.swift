@@ -37,8 +37,13 @@ struct ProgressReader {
             sql: """
                 SELECT device, watts, ifnull(wh, 0), closed, effective != commissioned
                 FROM account_device CROSS JOIN device_summary USING (device)
-                LEFT JOIN device_total USING (device) WHERE account = ? ORDER BY device
-                """, arguments: [owner.sql])
+                LEFT JOIN device_total USING (device)
+                WHERE account = ? AND device BETWEEN ? AND ? ORDER BY device
+                """,
+            arguments: [
+                owner.sql, Int64(clamping: wanted?.messages.first?.first ?? 0),
+                Int64(clamping: wanted?.messages.last?.last ?? .max),
+            ])
         while let row = try rows.next() {
             let id: DeviceID = .init(unsigned(row[0]))
             guard wanted?.contains(id) != false else { continue }
@@ -139,7 +144,7 @@ struct ProgressReader {
                 AttestedSubmission(entry: entry, value: value).status == .open
             else { continue }
             let corrected: RowMarks = .init(value.correctedRows)
-            let isAttested: Bool = value.attestations.count { $0.revokedAt == 0 } > 1
+            let isAttested: Bool = try trial.missingQuorum(of: value, toIssue: true) == nil
             add(
                 try access.windows(of: entry) { !corrected.contains($0) },
                 to: isAttested ? \.ready : \.unattested)

@@ -63,6 +63,7 @@ struct HelpView {
                 anything is recorded.
                 """,
                 link: .readings),
+            tr("<a>Send the devices’ papers</a> to a reviewer, who approves them.", link: .papers),
             tr(
                 """
                 Certificates are then issued. Unusually high readings first wait for a \

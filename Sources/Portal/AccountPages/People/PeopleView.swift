@@ -87,6 +87,7 @@ struct PeopleView {
         let delegate = HTML.folded(
             tr("Give another account access"), isOpen: problems["delegate"] != nil,
             .note(tr("An aggregator, for example, can then manage your devices and readings."))
+                + .note(tr("Your choice replaces the access that the account has now."))
                 + .form(
                     .people, tr("Give access"), isPrimary: false,
                     values.html(PeopleForm.delegateFields, problems)))

@@ -33,7 +33,9 @@ struct ClientsView {
             .init(
                 "person", tr("Name of the first user"),
                 hint: tr("You get an invitation link to pass on.")),
-            .init("lent", tr("You manage"), .choice(mandates), isRequired: false),
+            .init(
+                "lent", tr("You manage"), .choice(mandates),
+                hint: tr("To sell for the client, include its certificates."), isRequired: false),
         ]
         return .card(
             tr("Register a client"), id: "register",

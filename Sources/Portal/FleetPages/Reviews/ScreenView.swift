@@ -26,7 +26,8 @@ struct ScreenView {
     var offset: Int { (pageNumber - 1) * Self.pageSize }
 
     var page: PortalPage {
-        var view: DecisionView = DecisionView(Phrase("Findings of the screen"), menu: .reviews)
+        var view: DecisionView = DecisionView(
+            Phrase("Findings of the automatic checks"), menu: .reviews)
         view.subtitle = tr(
             "A finding shows where to look. It proves nothing, and only reviewers can see it.")
         view.notice = form.notice
@@ -72,7 +73,7 @@ struct ScreenView {
     private var renewal: HTML {
         let state: HTML =
             run.isRequested
-            ? .paragraph(tr("The screen is running. Reload this page in a moment."))
+            ? .paragraph(tr("The checks are running. Reload this page in a moment."))
             : .button(tr("Screen now"), .screen, ["choice": "run"])
         return .card(
             tr("New readings"),

@@ -80,7 +80,7 @@ struct IssuanceView {
         facts.append((tr("Devices"), HTML(count: found.matchedDevices)))
         let paused: UInt64 = issued.pausedWattHours ?? 0
         let energies = [
-            (tr("Generation"), issued.wattHours),
+            (tr("Issued now"), issued.wattHours),
             (tr("From earlier readings"), issued.broughtForward),
             (tr("Carried forward"), issued.carriedForward),
             (tr("Issued after a check"), issued.heldWattHours),

@@ -101,7 +101,7 @@ struct UploadReviewView {
             tr("Client by client"),
             [
                 .text(tr("Client")), .number(tr("Devices")), .number(tr("Readings")),
-                .number(tr("Accepted, kWh")), .number(tr("D-RECs")),
+                .number(tr("Issued now, kWh")), .number(tr("D-RECs")),
             ],
             found.owners.map {
                 cells(

@@ -14,12 +14,21 @@ extension VisitorPage {
             return try await make()
         }
         var notice: HTML = .empty
-        let outcome: Outbox.Outcome<FormResult> = try await context.outbox.once(
-            Outbox.Operation(number: number), recovered: { _ in .done },
-            work: {
-                notice = try await make()
-                return .done
-            })
+        func attempt() async throws -> Outbox.Outcome<FormResult> {
+            try await context.outbox.once(
+                Outbox.Operation(number: number), recovered: { _ in .done },
+                work: {
+                    notice = try await make()
+                    return .done
+                })
+        }
+        var outcome: Outbox.Outcome<FormResult> = try await attempt()
+        // After a double click the browser shows the second response, so that waits for the first.
+        let deadline: ContinuousClock.Instant = .now + .seconds(5)
+        while case .running = outcome, ContinuousClock.now < deadline {
+            try await Task.sleep(for: .milliseconds(200))
+            outcome = try await attempt()
+        }
         switch outcome {
         case .done: return notice
         case .doneBefore(.done, _): return .done(tr("That was already done and was not repeated."))

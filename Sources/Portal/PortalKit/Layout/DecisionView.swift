@@ -78,7 +78,7 @@ package struct DecisionView {
         return """
             <form class="fields" id="decision" action="\(path)" method="post">
             \(HTML.everyForm)\(HTML.formNumber)\(fields)<div class="buttons">\(all)</div>\
-            \(isConfirmed ? HTML.small(tr("You confirm on the next page.")) : .empty)</form>
+            \(isConfirmed ? HTML.small(tr("You confirm a decision on the next page.")) : .empty)</form>
 
             """
     }

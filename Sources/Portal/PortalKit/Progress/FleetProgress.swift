@@ -24,6 +24,10 @@ package struct FleetProgress: Sendable {
     }
 
     package let devices: [DeviceProgress]
+    package private(set) var recorded: UInt64 = 0
+    package private(set) var issued: UInt64 = 0
+    package private(set) var watts: UInt64 = 0
+    package private(set) var approvedCount: Int = 0
     /// The one with most energy first. Some have none yet.
     package let groups: [Group]
     /// The start of required approvals; 0 on a network that has not announced any.
@@ -43,6 +47,10 @@ package struct FleetProgress: Sendable {
             groups[key]?.wattHours += energy
         }
         for device in devices {
+            recorded += device.recorded
+            issued += device.issued
+            watts += device.watts
+            if device.isApproved { approvedCount += 1 }
             if let reason = device.obstacle {
                 add(device.blocked, of: device, reason, device.subject)
             }
@@ -56,9 +64,8 @@ package struct FleetProgress: Sendable {
         }
     }
 
-    package var recorded: UInt64 { devices.reduce(0) { $0 + $1.recorded } }
     package var waiting: UInt64 { groups.reduce(0) { $0 + $1.wattHours } }
-    package var issued: UInt64 { devices.reduce(0) { $0 + $1.issued } }
+
     package var needsApprovals: Bool { approvalsFrom.rawValue > 0 }
 
     package func reviewer(of papers: LogIndex?) -> PhraseValue {

@@ -44,7 +44,10 @@ struct AttentionList {
                 next = Self.card(for: (step, nil))
             } else if !entries.contains(where: { $0.item.tone == .bad }) {
                 let turn: (title: Phrase, detail: Phrase) = model.othersTurn
-                next = Self.card(tr("Nothing to do yet"), HTML(turn.title), turn.detail)
+                next = Self.card(
+                    model.isClient
+                        ? tr("Nothing to do for this client yet") : tr("Nothing to do yet"),
+                    HTML(turn.title), turn.detail)
             }
         }
         let isUrgent: Bool = next.isEmpty || entries.contains { $0.item.tone == .bad }

@@ -34,11 +34,11 @@ extension OverviewModel {
 
     private var recording: [Step] {
         let count: Int = progress.devices.count
-        let watts: UInt64 = progress.devices.reduce(0) { $0 + $1.watts }
+
         let fleet = Phrase(
             "{count} device with {capacity} kW",
             plural: "{count} devices with {capacity} kW in all", count: count,
-            ["capacity": PhraseValue.number(watts.thousandth)])
+            ["capacity": PhraseValue.number(progress.watts.thousandth)])
 
         let recorded = Phrase(
             "{energy} kWh are recorded.",
@@ -65,11 +65,16 @@ extension OverviewModel {
             progress.groups.filter { test($0.reason) }.reduce(0) { $0 + $1.devices.count }
         }
         let total: Int = progress.devices.count
-        let unsent: Int = count { $0.needsPapers || $0 == .question }
-        let undecided: Int = unsent + count { $0 == .withReviewer }
-        let approved: Int = progress.devices.count(where: \.isApproved)
+        let unsent: Int = count(where: \.needsPapers)
+        let undecided: Int = unsent + count { $0 == .withReviewer || $0 == .question }
+        let approved: Int = progress.approvedCount
         let issue: Step = .init(
-            Phrase("Certificates are issued"), Phrase("Each kWh becomes one certificate."),
+            Phrase("Certificates are issued"),
+            progress.issued == 0
+                ? Phrase("Each kWh becomes one certificate.")
+                : Phrase(
+                    "{energy} kWh are issued so far.",
+                    ["energy": PhraseValue.number(progress.issued.thousandth)]),
             isDone: progress.issued > 0 && progress.waiting == 0,
             at: count { $0 == .ready } > 0 ? .overview.at("next") : nil)
         guard progress.needsApprovals else { return [issue] }
@@ -95,11 +100,21 @@ extension OverviewModel {
     private var selling: [Step] {
         // An owner may also use its certificates itself.
         let hasPassedOn: Bool = milestones.hasSold || totals.held(.redeemed) > 0
+        let maySell: Bool =
+            clients.isEmpty || account.totals.devices.active > 0
+            || clients.contains { $0.roles?.contains(.trading) == true }
+        guard maySell else {
+            return [
+                Step(
+                    Phrase("Your clients sell, or let you sell"), Business.sellingAdvice,
+                    isDone: hasPassedOn)
+            ]
+        }
         return [
             Step(
                 Phrase("Publish a project"),
                 Phrase("Buyers find your energy by its page and price."),
-                isDone: milestones.hasProject || hasPassedOn,
+                isDone: milestones.hasProject || milestones.sellsThroughSponsor || hasPassedOn,
                 at: milestones.hasProject ? .projects : .project(nil), roles: .devices),
             Step(
                 Phrase("A buyer orders and pays"), Phrase("You are notified of each request."),
@@ -147,11 +162,11 @@ extension OverviewModel {
             Step(
                 Phrase("An owner sends you papers"),
                 Phrase("Owners choose you from the list of reviewers."),
-                isDone: hasWorked || !papersToDecide.isEmpty),
+                isDone: hasWorked || reviewed.groups.contains { $0.subject != nil }),
             Step(
                 Phrase("Decide on the devices"),
                 Phrase("Your approval issues the energy that waits."), isDone: hasWorked,
-                at: .reviews, roles: .attesting),
+                at: papersToDecide.isEmpty ? nil : .reviews, roles: .attesting),
         ]
     }
 

@@ -42,6 +42,8 @@ struct OverviewModel: Sendable {
     var names: AccountNames = .init()
     var milestones: AccountMilestones = .init()
     var sales: [OpenSale] = []
+    /// Whether the user acts for a client.
+    var isClient: Bool = false
     var isMember: Bool = false
     /// The proposals that await this member's vote.
     var votes: Int = 0

@@ -25,6 +25,7 @@ struct OverviewPage: VisitorPage {
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         var model = try await accounts(form.values, at: context.clock.now)
+        model.isClient = visitor.isClient
         model.offersFacilities = visitor.networkUsesRegistries
         model.hasUnprintedSheet = visitor.sheet != nil && !visitor.isClient
         if visitor.isReviewer || visitor.isInitiative { model.duties += [.recallsToDecide] }
@@ -43,7 +44,7 @@ struct OverviewPage: VisitorPage {
             model.applications = try await store.applications().count
         }
         if CasesPage(visit: visit).handlesReports, try await store.reportCount() > 0 {
-            model.reminders.append(.reports)
+            model.reminders.append(Attention.reports.asStep)
         }
         if isTrader,
             try await store.basket(of: visitor.account).contains(where: \.isConfirmed)
@@ -104,7 +105,7 @@ struct OverviewPage: VisitorPage {
         let open: [DeviceProgress] = found.devices.filter {
             $0.obstacle != nil || $0.waiting > 0 || found.devices.count <= Self.deviceRows
         }
-        model.listedDevices = Array(open.sorted { $0.waiting > $1.waiting }.prefix(Self.deviceRows))
+        model.listedDevices = Self.withMostWaiting(open)
         model.deviceNames = try await deviceNames(
             model.listedDevices.map(\.id) + found.groups.map { $0.devices[0] })
         if found.approvalsFrom > model.now,
@@ -112,6 +113,16 @@ struct OverviewPage: VisitorPage {
         {
             model.reminders.append(Attention.approvalsDue(from: found.approvalsFrom).asStep)
         }
+    }
+
+    private static func withMostWaiting(_ devices: [DeviceProgress]) -> [DeviceProgress] {
+        var largest: [DeviceProgress] = []
+        for device in devices
+        where largest.count < deviceRows || device.waiting > largest[deviceRows - 1].waiting {
+            largest.insert(device, at: largest.count { $0.waiting >= device.waiting })
+            if largest.count > deviceRows { largest.removeLast() }
+        }
+        return largest
     }
 
     /// Reads short threads from this node's own copies, which saves two requests.
@@ -140,9 +151,21 @@ struct OverviewPage: VisitorPage {
             try $0.milestones(of: account, at: now)
         }
         if isTrader, model.account.status == .active {
-            model.sales = try await threads(model.milestones.openSales).compactMap {
+            let deals: [Deal] = try await threads(model.milestones.openSales).compactMap {
                 Deal($0, at: context.clock.now)
-            }.compactMap { OpenSale($0, of: account) }
+            }
+            model.sales = deals.compactMap { OpenSale($0, of: account) }
+            for deal in deals
+            where model.milestones.unreturnedSales.contains(deal.thread.number)
+                && deal.terms?.lines.contains(where: \.isBundle) == true
+            {
+                model.reminders.append(
+                    Attention(
+                        .transfer, .waiting, Phrase("Return your clients’ certificates"),
+                        Phrase("A sale was cancelled, so they are in your account."),
+                        Phrase("Open the sale"), to: .sale(deal.thread.number)
+                    ).asStep)
+            }
         }
         for sale in model.sales.reversed() {
             if let work = sale.work { model.account.sales[work] = sale.number }

@@ -29,7 +29,9 @@ struct WaitingView {
             .stat(
                 tr("Waiting"), Self.exact(progress.waiting), unit: "kWh",
                 note: progress.waiting > 0 ? why : .empty),
-            .stat(tr("Issued"), Self.exact(progress.issued), unit: "kWh"),
+            .stat(
+                tr("Issued"), Self.exact(progress.issued), unit: "kWh",
+                note: tr("Only whole kWh are certificates")),
         ]
     }
 

@@ -117,7 +117,7 @@ package struct CasesPage: VisitorPage {
                     recalls: isReviewer ? try await recalls(of: owner.id, model) : [],
                     standingApproval: isReviewer
                         ? try await StandingApprovalPage(visit: visit, papers: thread.number).card(
-                            model, form) : .empty
+                            model, form) : .empty, isOwner: owner.id == visitor.account
                 ).page)
         }
         view.recall = LogIndex(argument: thread.first.fields["recall"] ?? "")
@@ -172,6 +172,12 @@ package struct CasesPage: VisitorPage {
         values.add(number.urlText, as: "document")
         let thread: DocumentThread = try await business.thread(number)
         guard var chosen = try await business.devices(in: thread) else { return [:] }
+        if choice == .all, values.filled("declineOthers") == "yes" {
+            return [
+                "devices": Phrase("To decline some devices, approve only the ticked ones.")
+                    .localized
+            ]
+        }
         if choice == .ticked {
             chosen = DeviceRanges(
                 values.all(DecisionView.tickName).compactMap { DeviceID(argument: $0) })

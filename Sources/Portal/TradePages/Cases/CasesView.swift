@@ -37,7 +37,7 @@ struct CasesView {
         return PortalPage(
             title, menu: kind == .evidence && visitor.isReviewer ? .reviews : path,
             subtitle: tr(
-                "Only the participants can read these. The ledger shows who wrote to whom."),
+                "Only sender and recipients can read these. The ledger shows who wrote to whom."),
             actions: kind == .case ? .linkButton(.recalls, tr("Recalls")) : .empty,
             body: form.notice + reportList
                 + (isFormFirst ? forms + (threads.isEmpty ? .empty : list) : list + forms))

@@ -28,11 +28,17 @@ struct PapersView {
     /// Of the owner, and of the earlier owners of its devices.
     var recalls: [RecallCase] = []
     var standingApproval: HTML = .empty
+    /// Whether the user may send papers for the owner.
+    var isOwner: Bool = false
 
     private var first: OpenedDocument { model.thread.first }
     private var path: PortalURL { .paper(model.thread.number) }
     private var declined: DeviceRanges { model.declined }
     private var approved: Int { model.devices.count(where: model.isApproved) }
+
+    private var undecided: Int {
+        model.devices.count { !model.isApproved($0) && !declined.contains($0.id) }
+    }
 
     /// Doubtful and declined devices are never approved by default.
     private var prefersTicks: Bool {
@@ -47,12 +53,12 @@ struct PapersView {
 
     var page: PortalPage {
         let count: Int = model.devices.count
-        let open: Int = model.devices.count { !model.isApproved($0) && !declined.contains($0.id) }
+
         let question: Phrase =
-            isReviewer && open > 0
+            isReviewer && undecided > 0
             ? Phrase(
                 "Approve {count} device of {name}?", plural: "Approve {count} devices of {name}?",
-                count: open, ["name": PhraseValue.user(owner.name)]) : model.thread.subject
+                count: undecided, ["name": PhraseValue.user(owner.name)]) : model.thread.subject
         var view: DecisionView = DecisionView(question, menu: isReviewer ? .reviews : .papers)
         view.subtitle = .sentences([
             tr(
@@ -62,10 +68,10 @@ struct PapersView {
                     "day": HTML.date(first.header.time),
                 ]),
             tr(
-                "Independently reviewed devices: {reviewed} of {total}.",
+                "Devices approved on these papers: {reviewed} of {total}.",
                 ["reviewed": approved, "total": count]),
         ])
-        view.notice = form.notice + RecallsView.warning(about: recalls)
+        view.notice = form.notice + RecallsView.warning(about: recalls) + nextPapers
         view.figures = figures
         view.items = model.shown.map(item)
         view.pager = pager
@@ -143,11 +149,14 @@ struct PapersView {
             "yes": tr("Declared as the owner’s, and not sold elsewhere"),
             "no": .status(tr("Not the owner’s"), .bad),
         ]
+        let files: [HTML] = model.thread.documents.filter {
+            $0.header.author == owner.id && !$0.files.isEmpty
+        }.map { "<div>\(ThreadView.files(of: $0))</div>" }
         let lacking: [HTML] = missing.map { .status(HTML($0.phrase), .waiting) }
         return .card(
             tr("Papers"),
             .facts([
-                (tr("Files"), first.files.isEmpty ? tr("None") : ThreadView.files(of: first)),
+                (tr("Files"), files.isEmpty ? tr("None") : "\(files)"),
                 (tr("Missing"), lacking.joined(by: " ")),
                 (
                     tr("Environmental attributes"),
@@ -155,7 +164,27 @@ struct PapersView {
                         ? HTML(owner.declared.sentences)
                         : declarations[first.fields["ownAttributes"]] ?? tr("Not declared")
                 ),
-            ]))
+            ]) + missingPapers)
+    }
+
+    /// A reply does not reopen a decision.
+    private var nextPapers: HTML {
+        guard isOwner,
+            model.devices.contains(where: { declined.contains($0.id) && $0.coverage == nil })
+        else { return .empty }
+        return .notice(
+            tr(
+                "Read the reason below, then <a>send new papers</a> for the declined devices.",
+                link: .papers), .waiting)
+    }
+
+    private var missingPapers: HTML {
+        guard isOwner, !missing.isEmpty, undecided > 0 else { return .empty }
+        var send: ProcedureForm = .init(
+            .send, at: path, FormState(), fixed: [.thread: model.thread.number.urlText])
+        send.instance = "missing"
+        let slots: [HTML] = missing.map { send.files(HTML($0.phrase), name: $0.rawValue) }
+        return send.folded(tr("Add the missing papers"), tr("Send the papers"), "\(slots)")
     }
 
     private var decision: HTML {
@@ -193,13 +222,13 @@ struct PapersView {
                 ["energy": PhraseValue.number(energy.thousandth)])
         }
         var approvals: [DecisionView.Button] = [
-            .init(Choice.all.rawValue, label, isPrimary: !prefersTicks)
+            .init(Choice.all.rawValue, label, isPrimary: !prefersTicks && undecided > 0)
         ]
         if count > 1 {
             approvals.insert(
                 .init(
                     Choice.ticked.rawValue, tr("Approve the ticked devices"),
-                    isPrimary: prefersTicks), at: prefersTicks ? 0 : 1)
+                    isPrimary: prefersTicks && undecided > 0), at: prefersTicks ? 0 : 1)
         }
         let decline: HTML = tr(
             "Decline {count} device", plural: "Decline {count} devices", count: count - approved)
@@ -213,7 +242,7 @@ struct PapersView {
         guard model.proposedFirstDay == nil else {
             return .notice(
                 tr(
-                    "The readings begin on {day}. Check that the papers cover that time.",
+                    "Waiting readings begin on {day}. Check that the papers cover that time.",
                     ["day": CivilDay(day)]), .waiting)
         }
         return .notice(

@@ -35,16 +35,24 @@ final class ReportPage: Sendable {
     }
 
     /// A plain number means a project page if there is one, and otherwise a ledger entry.
+    /// Quotes keep any other number from naming a later entry.
     private func unambiguous(_ text: String) async throws -> String {
         guard case .page(let number) = ReportSubject(text) else { return text }
+        guard try await pages.context.client.find(.entry(number)) != nil else { return "“\(text)”" }
         let kind: ProtoDocumentKind? = try await pages.context.client.find(.document(number))?.kind
         return kind == .page ? text : number.description
+    }
+
+    /// Pages also show numbers that are not the ledger's, such as those of invoices.
+    private func isKnown(_ text: String) async throws -> Bool {
+        guard let subject = ReportSubject(text) else { return text.contains(where: \.isNumber) }
+        return try await subject.owner(pages.context.client) != nil
     }
 
     func receive(_ values: FormValues) async throws -> PortalAnswer {
         var form: FormState = FormState(values: values)
         let about: String = try await unambiguous(values["about"])
-        if try await ReportSubject(about)?.owner(pages.context.client) == nil {
+        if try await !isKnown(about) {
             form.problems["about"] = Phrase("This was not found on the ledger.").localized
         }
         if values["text"].isEmpty {

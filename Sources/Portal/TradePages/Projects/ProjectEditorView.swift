@@ -17,6 +17,8 @@ struct ProjectEditorView {
     var drafts: [ProjectPresentation] = []
     var declared: ProtoDeclarationValue = .init()
     var offersIRECs: Bool = false
+    /// Whether some of its clients do not let it sell.
+    var lacksMandates: Bool = false
     /// The number of devices without a page that the drafts leave out.
     var unsearchedDevices: Int = 0
 
@@ -46,7 +48,9 @@ struct ProjectEditorView {
             published == nil ? Phrase("New project page") : Phrase("Project page"),
             menu: .projects,
             subtitle: tr("Everything on it is public, and shown as your own statement."),
-            body: state.notice + suggestions + "<section>\(main)</section>" + erasure)
+            body: state.notice + suggestions
+                + (lacksMandates ? .notice(HTML(Business.sellingAdvice), .neutral) : .empty)
+                + "<section>\(main)</section>" + erasure)
     }
 
     private var suggestions: HTML {

@@ -41,12 +41,24 @@ struct ProjectsPage: VisitorPage {
         view.offersIRECs = visitor.networkUsesRegistries
         if id == "new" {
             let taken: Set<DeviceID> = Set(try await ownPages().flatMap(\.devices.all.devices))
-            let free: DeviceRanges = try await pages.node.ownedDevices(visitor.account)
-                .filter { !taken.contains($0) }
+            let clients: [V1.ClientAccount] =
+                visitor.isClient ? [] : try await client.clients(TotalsQuery(visitor.account))
+            let sellers: [AccountID] = clients.filter { $0.roles.contains(.trading) }.map(
+                \.account.id)
+            view.lacksMandates = sellers.count < clients.count
+            var owned: [DeviceID] = []
+            for owner in [visitor.account] + sellers {
+                owned += try await pages.node.ownedDevices(owner).devices
+            }
+            let free: DeviceRanges = .init(owned.filter { !taken.contains($0) })
             // Each profile has to be read, so a fleet is searched only on request.
             let limit: Int = view.searchesAll ? .max : Int(ProjectPresentation.deviceLimit)
             let searched: [DeviceID] = Array(free.devices.prefix(limit))
-            view.drafts = try await drafts(for: searched)
+            // Selling for a client does not open its private data.
+            let own: DeviceRanges = try await pages.node.ownedDevices(visitor.account)
+            view.drafts = try await drafts(
+                for: searched.filter(own.contains),
+                andOfClients: searched.filter { !own.contains($0) })
             view.unsearchedDevices = Int(free.count) - searched.count
         } else {
             view.published = try await ownPages().first { $0.number.urlText == id }?.page
@@ -55,13 +67,16 @@ struct ProjectsPage: VisitorPage {
         return .page(view.page)
     }
 
-    private func drafts(for devices: [DeviceID]) async throws -> [ProjectPresentation] {
+    private func drafts(for devices: [DeviceID], andOfClients others: [DeviceID]) async throws
+        -> [ProjectPresentation]
+    {
         var drafts: ProjectDrafts = ProjectDrafts()
         try await forEachAhead(devices.batched(upTo: Self.profilesPerRead), atMost: 2) {
             try await pages.node.deviceProfiles($0, context.clock.now).map(ProjectProfile.init)
         } take: { batch, profiles in
             for (device, profile) in zip(batch, profiles) { drafts.add(device, profile) }
         }
+        for device in others { drafts.add(device, ProjectProfile([:])) }
         return drafts.pages
     }
 

@@ -90,6 +90,14 @@ struct ClaimPlanView {
                 + .row(forms.addition))
     }
 
+    private static var otherUses: HTML {
+        tr(
+            """
+            Certificates must fit the market and the time of your consumption. You can add others \
+            as a contribution below, or <a>redeem them without a report</a>.
+            """, link: .certificates)
+    }
+
     private func decision(_ plan: ClaimPlan) -> HTML {
         let next: HTML =
             plan.kilowattHours > 0
@@ -103,7 +111,10 @@ struct ClaimPlanView {
             plan.kilowattHours > 0
             ? tr("These figures apply once you redeem the chosen certificates.")
             : plan.forecast.total.gap > 0
-                ? tr("You hold no more certificates that fit. Buy some, and plan again.")
+                ? .sentences([
+                    tr("You hold no more certificates that fit. Buy some, and plan again."),
+                    Self.otherUses,
+                ])
                 : tr("There is nothing more to redeem.")
         return .card(
             tr("Next step"),

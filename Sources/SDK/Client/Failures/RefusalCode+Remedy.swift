@@ -53,7 +53,12 @@ extension RefusalCode {
         case .windowEmpty, .windowInFuture, .counterNotLater:
             Phrase("Check the dates and the time zone.")
         case .windowTooLong: Phrase("Split it into shorter readings.")
-        case .windowsOverlap: Phrase("Leave it out, or submit it as a correction.")
+        case .windowsOverlap:
+            Phrase(
+                """
+                Use the time zone of the earlier readings, leave it out, or submit it as a \
+                correction.
+                """)
         case .historyTooOld, .claimedElsewhere: Phrase("Leave out this period.")
         case .notHistory, .notDelta: Phrase("Change the type of the reading.")
         case .counterLower:

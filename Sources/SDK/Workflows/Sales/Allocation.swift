@@ -135,7 +135,10 @@ extension Business {
             query.irecs = deal.terms?.hasIRECs == true ? .issued : nil
             found.append((offTaker.phrase, try await client.get(.supply(query)).kilowattHours))
         }
-        return found
+        let rest: UInt64 =
+            sale.kilowattHours - min(sale.kilowattHours, found.reduce(0) { $0 + $1.kilowattHours })
+        found.append((Phrase("Mixed or unconfirmed"), rest))
+        return found.filter { $0.kilowattHours > 0 }
     }
 
     /// Leaves out the devices that joined the page after the request.

@@ -173,7 +173,7 @@ struct HomePage: Sendable {
             tr("Nothing is certified here yet"),
             "<ol>\n\(steps)</ol>\n"
                 + .paragraph(
-                    tr("Each whole kilowatt-hour becomes a certificate, and appears here at once."))
+                    tr("Each whole kilowatt-hour of an approved device becomes a certificate."))
         )
     }
 }

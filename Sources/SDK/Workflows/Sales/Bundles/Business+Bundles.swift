@@ -1,7 +1,7 @@
 import Client
 import Ledger
 import LedgerSchema
-import Localization
+package import Localization
 import Primitives
 import Wire
 
@@ -10,6 +10,10 @@ import Wire
 /// Issued D-RECs pass through the aggregator's account into the one ordinary escrow. Their pool
 /// still names their producer.
 extension Business {
+    package static var sellingAdvice: Phrase {
+        Phrase("A client lets you sell by giving you access to its certificates, under People.")
+    }
+
     func signer(for other: AccountID) -> Signer {
         other == account
             ? signer : Signer(client: client, account: other, keys: signer.keys, path: signer.path)
@@ -28,9 +32,11 @@ extension Business {
         }.compactMap { owners[$0.account.id] }.reduce(others) { $0.removing($1) }
         guard rest.count > 0 else { return }
         throw ClientFailure.refused(
-            Phrase(
-                "The owners of these devices have not let you sell: {devices}.",
-                ["devices": rest.text]))
+            Phrase(sentences: [
+                Phrase(
+                    "The owners of these devices have not let you sell: {devices}.",
+                    ["devices": rest.text]), Self.sellingAdvice,
+            ]))
     }
 
     /// The buyer writes the terms, and the clients' shares must not depend on its program.
