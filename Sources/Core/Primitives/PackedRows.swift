@@ -1,4 +1,4 @@
-/// A small table of numbers in few bytes, in which any cell can be read without decoding the others.
+/// A small table of numbers in few bytes, whose cells can be read without decoding the others.
 ///
 /// The bytes are the number of rows (two bytes), and then the columns. A column has one byte with
 /// two widths, its least value in the first width, and each row's excess over that in the second.

@@ -5,7 +5,7 @@ import re
 
 from harness.document_author import DocumentAuthor
 from harness.portal_client import Client, PortalNetwork
-from harness.running_network import REFUSED
+from harness.running_network import FAILED
 
 NAME, ADDRESS = "Wanjiru-roof", "Acacia Lane 7"
 
@@ -95,4 +95,4 @@ class DevicePaperTests(PortalNetwork):
 
     def test_a_reversal_without_its_time_names_the_field(self):
         table = self.write("reversal.csv", f"deviceExternalId,paymentId,status\n{NAME},7,reversed\n")
-        self.drec("readings", "submit", table, *self.developer, code=REFUSED, says="paidAt")
+        self.drec("readings", "submit", table, *self.developer, code=FAILED, says="paidAt")

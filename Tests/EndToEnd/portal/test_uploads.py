@@ -88,7 +88,7 @@ class UploadTests(UploadCase):
             ann.upload(OWN + "".join(rows))[1],
             "Issue 21 D-RECs",
             "too high for its device",
-            "Generation 20.6 kWh From earlier readings 0.7 kWh Carried forward 0.3 kWh",
+            "Issued now 20.6 kWh From earlier readings 0.7 kWh Carried forward 0.3 kWh",
             "Accepted 1 Already recorded 1 Duplicates 1 Refused 3 Empty or left out 1 Total 7",
         )
         refused = ann.ask("GET", self.link(page, "Download these rows"))[2].splitlines()

@@ -221,11 +221,11 @@ extension ChainAccess {
         let window: ReadWindow = read.window
         var found: [AxisPart] = []
         for (series, energy) in try energyPlaced(by: read.entry) {
-            try placements(
-                of: series, in: energy, from: [window.device.rawValue], currentTable(of: series)
-            ).forEach {
-                if (window.start..<window.end).contains($0.start) {
-                    found.append((series, $0.energy))
+            let rows: PlacementCursor = try placements(
+                of: series, in: energy, from: [window.device.rawValue], currentTable(of: series))
+            while let row = try rows.next() {
+                if (window.start..<window.end).contains(row.start) {
+                    found.append((series, row.energy))
                 }
             }
         }

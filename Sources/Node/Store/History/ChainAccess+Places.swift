@@ -17,7 +17,8 @@ extension ChainAccess {
         // Attested evidence has no index by device, since it moves.
         var entries: Set<LogIndex> = []
         for device in devices where try baseline(of: device).assignedUntil > 0 {
-            try readings(of: device, .oldestFirst).forEach { entries.insert($0.entry) }
+            let all: ReadingCursor = readings(of: device, .oldestFirst)
+            while let reading = try all.next() { entries.insert(reading.entry) }
         }
         for entry in entries { found += try standingEnergy(of: entry) ?? [] }
         return found.compactMap { DRECRange(series: $0.series, touching: $0.energy) }.merged

@@ -3,7 +3,7 @@ import GRDB
 import Ledger
 import Primitives
 
-/// Joins the placements of one series into runs, and stores them. They must come in ascending order.
+/// Joins the placements of one series into runs, and stores them. They must ascend.
 struct PlacementWriter {
     private let series: SeriesID
     private let access: ChainAccess
@@ -17,7 +17,7 @@ struct PlacementWriter {
 
     mutating func add(_ placement: PlacementRow) throws {
         if let last = pending.last {
-            // Withdrawals store the energy that completes a D-REC apart from their entry's readings.
+            // Withdrawals store the energy that completes a D-REC apart from any readings.
             let continues: Bool =
                 last.entry == placement.entry && last.end == placement.offset
                 && last.device != 0 && placement.device != 0

@@ -10,7 +10,7 @@ import Wire
 /// many entries the readings came, and a look-up reads one small run.
 struct ReadingRun {
     /// The devices and the time of one run. Short readings are many, so they share a run with fewer
-    /// others. No run has over 384 readings. The keys depend on this, so a change takes a migration.
+    /// others. No run has over 384 readings. The keys depend on this, so changes take a migration.
     enum Layout: UInt64, CaseIterable {
         case groupDay, deviceDay, deviceMinutes
 

@@ -18,10 +18,11 @@ extension ChainAccess {
                 $0 + $1.count
             }
             var latest: [Int: (device: DeviceID, start: UInt64)] = [:]
-            try placements(behind: range).forEach { placement in
+            let rows: PlacementCursor = try placements(behind: range)
+            while let placement = try rows.next() {
                 found += placement.energy.clamped(to: range.energy).count
                 // Filler has device 0, and a withdrawn reading a negative one.
-                guard placement.device > 0 else { return }
+                guard placement.device > 0 else { continue }
                 let id: DeviceID = placement.source
                 let start: UInt64 = placement.start.rawValue
                 let known = starts[id] ?? start...start

@@ -191,7 +191,8 @@ extension ChainAccess {
     private func addOrigin(of energy: Range<UInt64>, to record: inout FreezeRecord) throws {
         // By entry and device.
         var starts: [SIMD2<UInt64>: ClosedRange<Timestamp>] = [:]
-        try placements(of: record.range.series, in: energy).forEach { row in
+        let rows: PlacementCursor = try placements(of: record.range.series, in: energy)
+        while let row = try rows.next() {
             let key: SIMD2<UInt64> = [row.entry.rawValue, row.source.rawValue]
             let known: ClosedRange<Timestamp> = starts[key, default: row.start...row.start]
             starts[key] = min(known.lowerBound, row.start)...max(known.upperBound, row.start)

@@ -33,7 +33,8 @@ extension ChainAccess {
     func recordAllSources() throws {
         var sources = Sources()
         try forEachLeaf(of: .series) { key, _ in
-            try placements(of: key.series).forEach { row in
+            let rows: PlacementCursor = try placements(of: key.series)
+            while let row = try rows.next() {
                 try sources.add(
                     row.offset, row.length, of: key.series, from: unsigned(row.device),
                     at: row.start.rawValue, self)

@@ -87,11 +87,11 @@ extension ChainAccess: NumberedPages {
             ?? period.lowerBound
         var items: [ReadRecord] = []
         var total: Int = 0
-        try readings(
-            of: device, starting: first.rawValue..<period.upperBound.rawValue, .oldestFirst
-        ).forEach {
-            guard period.contains($0.window.end) else { return }
-            if rows.contains(total) { items.append($0) }
+        let all: ReadingCursor = readings(
+            of: device, starting: first.rawValue..<period.upperBound.rawValue, .oldestFirst)
+        while let reading = try all.next() {
+            guard period.contains(reading.window.end) else { continue }
+            if rows.contains(total) { items.append(reading) }
             total += 1
         }
         return (items, total)

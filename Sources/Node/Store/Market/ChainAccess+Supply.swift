@@ -81,8 +81,9 @@ extension ChainAccess {
     package func devices(behind range: DRECRange) throws -> [DeviceID] {
         var seen: Set<Int64> = []
         var found: [DeviceID] = []
-        try placements(behind: range).forEach {
-            if $0.device > 0, seen.insert($0.device).inserted { found.append($0.source) }
+        let rows: PlacementCursor = try placements(behind: range)
+        while let row = try rows.next() {
+            if row.device > 0, seen.insert(row.device).inserted { found.append(row.source) }
         }
         return found
     }

@@ -69,6 +69,7 @@ package struct DecisionView {
     package static func form(
         at path: PortalURL, _ fields: HTML, _ buttons: [Button], isConfirmed: Bool = true
     ) -> HTML {
+        let advice: HTML = .small(tr("You confirm a decision on the next page."))
         let all: [HTML] = buttons.map {
             """
             <button class="button\($0.style)" type="submit" name="choice" value="\($0.value)">\
@@ -78,7 +79,7 @@ package struct DecisionView {
         return """
             <form class="fields" id="decision" action="\(path)" method="post">
             \(HTML.everyForm)\(HTML.formNumber)\(fields)<div class="buttons">\(all)</div>\
-            \(isConfirmed ? HTML.small(tr("You confirm a decision on the next page.")) : .empty)</form>
+            \(isConfirmed ? advice : .empty)</form>
 
             """
     }

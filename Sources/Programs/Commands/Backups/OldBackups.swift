@@ -2,7 +2,7 @@ import Foundation
 
 /// Deletes a node's oldest backups.
 enum OldBackups {
-    /// Only directories beside the new backup count, with the same network and node key, and with no
+    /// Only directories beside the new backup count, with the same network and node key, and no
     /// file but their own. So another node's backups and anything stored by hand stay.
     ///
     /// - Returns: the deleted directories.

@@ -37,10 +37,7 @@ enum NodeRunner {
                 || configuration.voteKey != nil)
         let shares = ShareBook(configuration.shares)
         let genesis = try GenesisFile.load(configuration.genesis)
-        let store = try NodeFiles.openChain(at: NodeFiles.chain(configuration.data), genesis) {
-            [logger] in
-            logger.notice("converting readings", metadata: ["percent": "\($0)"])
-        }
+        let store = try openChain(in: configuration.data, genesis, logger)
         let profiles = try registry(at: NodeFiles.registry(configuration.data))
         let authority = try authority(configuration, network: genesis.hash)
         var node = try DRECNode(
@@ -230,6 +227,14 @@ enum NodeRunner {
             return try ProfileStore(path: path)
         } catch {
             throw ClientFailure.failed("\(path): \(error)")
+        }
+    }
+
+    private static func openChain(in folder: String, _ genesis: GenesisDocument, _ logger: Logger)
+        throws -> ChainStore
+    {
+        try NodeFiles.openChain(at: NodeFiles.chain(folder), genesis) {
+            logger.notice("converting readings", metadata: ["percent": "\($0)"])
         }
     }
 

@@ -75,6 +75,14 @@ package struct PaymentImport: Sendable {
             payer.addsUp && !earlier.isEmpty && !earlier.contains(row.start)
         }
 
+        /// A payment that has become shorter is a correction, which only a replacement makes.
+        func withoutShortened(_ recorded: [Reading]) -> [Reading] {
+            let starts: Set<Timestamp> = .init(rows.map(\.start).filter { periods[$0] != nil })
+            return recorded.filter {
+                !starts.contains($0.period.lowerBound) || RangeSet($0.period).isSubset(of: paid)
+            }
+        }
+
         var span: DevicePeriod {
             let own: [Timestamp] = rows.flatMap {
                 [$0.start, periods[$0.start]?.upperBound ?? $0.start]
@@ -194,12 +202,7 @@ package struct PaymentImport: Sendable {
             }
             overstated.append(device.facts.id)
         }
-        let starts: Set<Timestamp> = .init(
-            device.rows.map(\.start).filter { device.periods[$0] != nil })
-        // A payment that has become shorter is a correction, which only a replacement makes.
-        let valid: [Reading] = recorded.filter {
-            !starts.contains($0.period.lowerBound) || RangeSet($0.period).isSubset(of: device.paid)
-        }
+        let valid: [Reading] = device.withoutShortened(recorded)
         var payer: Payer = device.payer
         var previous: (start: Timestamp, readings: [Reading])?
         for row in device.rows where row.days > 0 {

@@ -251,13 +251,7 @@ package struct ReadImport: Sendable {
                 try rows(whole), account: signer.account, isDeferred: plan.isDeferred)
             if refusals.isEmpty { break }
             let refused = try refusals.map { (record: try $0.item(in: whole).record, refusal: $0) }
-            let repeated = refused.compactMap { record, refusal in
-                let code = refusal.refusalCode
-                // Under a lower yield that is said of a recorded payment before its overlap is.
-                let isOldPayment =
-                    recorded.payments != nil && code == .aboveDerived
-                return ReadImport.repetitions.contains(code) || isOldPayment ? record : nil
-            }
+            let repeated = refused.filter { mayBeRecorded($0.refusal.refusalCode) }.map(\.record)
             // That a device is attested is said before anything of its rows, recorded or not.
             let attested = refused.filter { $0.refusal.refusalCode == .deviceAssigned }.map(
                 \.record)
@@ -301,6 +295,12 @@ package struct ReadImport: Sendable {
             untried = records.filter { changed.contains($0.externalID) }
         }
         return records
+    }
+
+    private func mayBeRecorded(_ code: RefusalCode?) -> Bool {
+        // Under a lower yield that is said of a recorded payment before its overlap is.
+        let isOldPayment: Bool = recorded.payments != nil && code == .aboveDerived
+        return ReadImport.repetitions.contains(code) || isOldPayment
     }
 
     // MARK: Whole watt-hours
