@@ -109,7 +109,7 @@ class Walk:
         wait_for(self.owner, job).find("<h2>Done")
         day = str(self.fleet.earlier_day(2)[0])
         self.owner.post("/my/readings", **{"device": "home-7", "from": day, "to": day, "energy": "0.3"})
-        period = dict(zip(("from", "until"), map(str, self.fleet.earlier_day(2))))
+        period = dict(zip(("from", "until"), map(str, self.fleet.earlier_day(1))))
         self.act("developer", "readings-withdraw", devices="home-7", confirmed="yes", **period)
         # Its first row names no device.
         table = reading_table(range(-1, self.size), *self.fleet.earlier_day(3))
