@@ -110,6 +110,18 @@ package struct PaymentFile: Sendable {
     /// Leaves out a payment that another row has reversed or corrected.
     package mutating func skipPayment() { failedRows += 1 }
 
+    /// Refuses a table that was meant as payments. Readings may have a column of payment ids too,
+    /// so call this only after the table has failed as readings.
+    package static func refuseIfTimeIsMissing(in table: TableFile) throws(IntakeError) {
+        var hasPaymentIDs: Bool = false
+        try table.forEachRecord(below: 0) { header in
+            hasPaymentIDs = header.fields.contains { $0.nameKey == "paymentid" }
+            return false
+        }
+        guard hasPaymentIDs else { return }
+        throw table.unsuitable(Phrase("Payments need the field paidAt, also to reverse them."))
+    }
+
     /// A title may stand above the header.
     private static func rows(
         of table: TableFile
@@ -127,10 +139,6 @@ package struct PaymentFile: Sendable {
         guard rows.count <= rowLimit else {
             throw table.unsuitable(
                 Phrase("This file has over a million payments: split it by devices."))
-        }
-        if header == nil, rows.first?.fields.contains(where: { $0.nameKey == "paymentid" }) == true
-        {
-            throw table.unsuitable(Phrase("Payments need the field paidAt, also to reverse them."))
         }
         return header.map { ($0, rows) }
     }

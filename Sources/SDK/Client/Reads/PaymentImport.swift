@@ -97,7 +97,7 @@ package struct PaymentImport: Sendable {
     private struct Batch {
         var devices: [Device] = []
         var readings: [DeviceID: [RecordedReads.Read]] = [:]
-        var tooLate: [PaymentFile.Payment] = []
+        var tooFarAhead: [PaymentFile.Payment] = []
         var ofUnknownDevices: [PaymentFile.Payment] = []
     }
 
@@ -131,7 +131,7 @@ package struct PaymentImport: Sendable {
         try await forEachAhead(byDevice.batched(upTo: DevicePeriod.requestLimit), atMost: 3) {
             try await Self.lookUp($0, recorded)
         } take: { _, batch in
-            for row in batch.tooLate where row.days > 0 {
+            for row in batch.tooFarAhead where row.days > 0 {
                 file.refuse(row, Phrase("The payment’s time is over a month ahead."))
             }
             // The importer refuses them as it does any row of an unknown device.
@@ -159,7 +159,7 @@ package struct PaymentImport: Sendable {
         var known: [(facts: ResolvedDevice, rows: [PaymentFile.Payment])] = []
         let horizon: UInt64 = client.clock.seconds + PaymentFile.usualDays * Timestamp.secondsPerDay
         for var rows in batch {
-            found.tooLate += rows.filter { $0.start.rawValue > horizon }
+            found.tooFarAhead += rows.filter { $0.start.rawValue > horizon }
             rows.removeAll { $0.start.rawValue > horizon }
             guard !rows.isEmpty else { continue }
             if let facts = try await recorded.device(rows[0].device) {

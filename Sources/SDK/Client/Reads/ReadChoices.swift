@@ -117,7 +117,6 @@ extension RecordedReads {
 
     private mutating func read(_ table: TableFile, _ options: ReadOptions) async throws -> ReadFile
     {
-        var options = options
         let table = try table.opening(sheet: options.sheet)
         if let payments = try PaymentFile(table, options) {
             let derived: PaymentImport = try await .init(payments, self)
@@ -127,6 +126,18 @@ extension RecordedReads {
             }
             return try ReadFile(derived.file)
         }
+        do {
+            return try await readings(in: table, options)
+        } catch let error as IntakeError {
+            try PaymentFile.refuseIfTimeIsMissing(in: table)
+            throw error
+        }
+    }
+
+    private mutating func readings(in table: TableFile, _ options: ReadOptions) async throws
+        -> ReadFile
+    {
+        var options: ReadOptions = options
         do throws(IntakeError) {
             return try ReadFile(table, options)
         } catch {
