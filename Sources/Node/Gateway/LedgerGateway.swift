@@ -41,8 +41,11 @@ package protocol LedgerGateway: Sendable {
     func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
         isDeferred: Bool
-    ) async throws -> [RowRefusal]
-    /// The same for new devices.
+    ) async throws -> ReadsDryRun
+    /// The outcome of each row's energy, after `spent` Wh of the account's allowance are gone.
+    func dryRun(grading rows: [ReadRow], of account: AccountID, spent: UInt64) async throws
+        -> [RowOutcome]
+    /// The new devices that the rules would refuse.
     func dryRun(devices: [ProtoDeviceRegistration], of account: AccountID) async throws
         -> [RowRefusal]
     /// Stores the off-chain profiles whose roots the chain commits to, and then throws if there

@@ -70,10 +70,14 @@ struct MemoryGateway: ListedGateway {
     func refusal(of id: Digest) async -> Refusal? { refusals[id] }
     func dryRun(devices: [ProtoDeviceRegistration], of account: AccountID) -> [RowRefusal] { [] }
 
+    func dryRun(grading rows: [ReadRow], of account: AccountID, spent: UInt64) -> [RowOutcome] {
+        rows.map { _ in .waiting }
+    }
+
     func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
         isDeferred: Bool
-    ) async throws -> [RowRefusal] { [] }
+    ) async throws -> ReadsDryRun { ReadsDryRun(refusals: []) }
     func storeProfiles(_ documents: [[UInt8]]) async throws {}
     func profile(_ request: ProfileRequest) async throws -> [UInt8]? { nil }
     func eraseProfile(root: Digest, key: PublicKey, signature: Signature) async throws {}

@@ -125,12 +125,16 @@ struct SampleGateway: ListedGateway {
 
     func dryRun(devices: [ProtoDeviceRegistration], of account: AccountID) -> [RowRefusal] { [] }
 
+    func dryRun(grading rows: [ReadRow], of account: AccountID, spent: UInt64) -> [RowOutcome] {
+        rows.map { _ in .waiting }
+    }
+
     func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
         isDeferred: Bool
-    ) async throws -> [RowRefusal] {
+    ) async throws -> ReadsDryRun {
         guard account.rawValue <= 3 else { throw Refusal(.accountUnknown, "account") }
-        return []
+        return ReadsDryRun(refusals: [])
     }
 
     func storeProfiles(_ documents: [[UInt8]]) async throws {

@@ -272,10 +272,12 @@ extension NodeSuites {
                     SampleNetwork.history(2, "2021-03-02", 90_000_000),
                 ]
                 let developer = AccountID(SampleNetwork.developer)
-                let refusals = try await gateway.dryRun(reads: rows, of: developer)
+                let refusals = try await gateway.dryRun(reads: rows, of: developer).refusals
                 #expect(refusals.map(\.row) == [1, 3, 4])
-                #expect(try await gateway.dryRun(reads: [rows[0], rows[2]], of: developer).isEmpty)
-                #expect(try await gateway.dryRun(reads: [], of: developer).isEmpty)
+                #expect(
+                    try await gateway.dryRun(reads: [rows[0], rows[2]], of: developer).refusals
+                        .isEmpty)
+                #expect(try await gateway.dryRun(reads: [], of: developer).refusals.isEmpty)
                 #expect(try await gateway.status().stateRoot == head)
                 #expect(try await gateway.totals().reads == 0)
             }

@@ -64,7 +64,6 @@ private final class PreviewStory {
             "Seed \(seed) \(options): \(preview.filter { actual[$0] != $1 }) \(rows)")
     }
 
-    /// Without the energy that a correction costs other readings, which no preview states.
     private func result(of options: String) async throws -> [String: Int] {
         let words = member.words(
             "readings submit @readings.csv --json --quiet " + options, as: .owner,
@@ -74,7 +73,6 @@ private final class PreviewStory {
             text.split(separator: "\n").last { $0.contains("\"result\"") }, "\(text)")
         let summary = try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any]
         return try #require(summary?["result"] as? [String: Any]).compactMapValues { $0 as? Int }
-            .filter { $0.key != "lostWattHours" }
     }
 
     private func approve(_ names: ArraySlice<String>) async throws {

@@ -1,5 +1,5 @@
 import Foundation
-package import Primitives
+import Primitives
 import Wire
 
 /// The decision on each row of a submission: its grade, or that this entry does not place it.
@@ -78,16 +78,6 @@ extension BlockExecution {
         }
         if let allowance { try spend(allowance) }
         return result
-    }
-
-    /// The readings that would be issued now, among some that are not issued yet.
-    package mutating func dryRun(issuing windows: [ReadWindow], of owner: AccountID, byOwner: Bool)
-        throws -> [ReadWindow]
-    {
-        var intake: ReadIntake = .init(owner: owner, network: context.network)
-        let grades: RowGrades = try grade(
-            windows, waited: nil, byOwner ? .byOwner : .byOther, intake: &intake)
-        return windows.indices.filter { !grades.waiting.contains($0) }.map { windows[$0] }
     }
 
     /// - Parameter grade: nil for a row that waits.

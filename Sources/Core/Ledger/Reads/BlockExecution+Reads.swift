@@ -14,7 +14,22 @@ package struct RowRefusal: Equatable, Sendable {
     }
 }
 
+/// The result of a dry run of readings.
+package struct ReadsDryRun: Sendable {
+    package let refusals: [RowRefusal]
+    /// The energy of other readings that would be withdrawn with the replaced ones (L31).
+    package let lostWattHours: UInt64
+
+    package init(refusals: [RowRefusal], lostWattHours: UInt64 = 0) {
+        self.refusals = refusals
+        self.lostWattHours = lostWattHours
+    }
+}
+
 extension BlockExecution {
+    /// The energy that the withdrawals so far have cost other readings.
+    package var lostWattHours: UInt64 { events.reduce(0) { $0 + $1.readsWithdrawn.lostWattHours } }
+
     mutating func submitReads(_ action: ProtoSubmitReads, of id: AccountID) throws {
         let account = try authorise(.metering, for: id)
         guard account.kind.mayOwnDevices else { throw Refusal(.accountKindNotPermitted, "account") }

@@ -172,18 +172,32 @@ extension NodeGateway {
     package func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads] = [],
         isDeferred: Bool = false
-    ) async throws -> [RowRefusal] {
+    ) async throws -> ReadsDryRun {
         let network = network.hash
         let time = now
         return try await read { access in
-            guard var parameters = try access.parameters(at: time) else { return [] }
+            guard var parameters = try access.parameters(at: time) else {
+                return ReadsDryRun(refusals: [])
+            }
             // The expected generation only decides whether deferred rows wait for a review.
             if isDeferred { parameters.expectationSigmasPpm = 0 }
             var execution = BlockExecution(
                 context: BlockContext(
                     network: network, height: Height(0), time: time, parameters: parameters,
                     logSize: 0), over: access)
-            return try execution.dryRun(reads: reads, of: account, replacing: replaced)
+            let refusals: [RowRefusal] = try execution.dryRun(
+                reads: reads, of: account, replacing: replaced)
+            return ReadsDryRun(refusals: refusals, lostWattHours: execution.lostWattHours)
+        }
+    }
+
+    package func dryRun(grading rows: [ReadRow], of account: AccountID, spent: UInt64) async throws
+        -> [RowOutcome]
+    {
+        let time: Timestamp = now
+        return try await read { access in
+            var trial: BlockExecution = try access.trial(at: time)
+            return try trial.dryRun(grading: rows, of: account, spent: spent)
         }
     }
 

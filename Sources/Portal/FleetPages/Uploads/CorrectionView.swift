@@ -9,6 +9,7 @@ import Primitives
 struct CorrectionView {
     let model: UploadReviewModel
     let found: ReadingsFindings.Corrections
+    let lostWattHours: UInt64
 
     var html: HTML {
         guard found.count > 0 else { return .empty }
@@ -34,9 +35,13 @@ struct CorrectionView {
                     can also <a>keep the recorded readings</a>.
                     """,
                     link: model.choices.url(model.job.url)), .waiting)
+        let loss: HTML = tr(
+            "{energy} kWh of other readings share these D-RECs, and are lost with them.",
+            ["energy": PhraseValue.number(lostWattHours.thousandth)])
         return .card(
             tr("What this correction changes"), note: .abridged(found.shown.count, of: found.count),
-            actions: .link(model.download(.changes), tr("Download all")), warning + table)
+            actions: .link(model.download(.changes), tr("Download all")),
+            warning + (lostWattHours > 0 ? .paragraph(loss) : .empty) + table)
     }
 
     private func cells(_ name: HTML, _ before: UInt64, _ after: UInt64?) -> [HTML] {

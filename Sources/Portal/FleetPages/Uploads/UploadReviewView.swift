@@ -62,7 +62,9 @@ struct UploadReviewView {
             found.outline.signature == nil
             ? .empty : tr("We'll remember your choices for files with the same columns.")
         let cards = [
-            CorrectionView(model: model, found: found.corrections).html,
+            CorrectionView(
+                model: model, found: found.corrections, lostWattHours: found.result.lostWattHours
+            ).html,
             GenerationView(found: found).html, whichDevice(found),
             ThingsToCheckView(model: model, found: found).html, clients(found),
             .card(

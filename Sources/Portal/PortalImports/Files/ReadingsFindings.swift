@@ -70,7 +70,7 @@ package struct ReadingsFindings: Codable, Sendable {
         let rows: [UInt64] = ReadForecast.Outcome.allCases.map { UInt64(counts[$0, default: 0]) }
         let energy: [UInt64] = [
             result.issuedWattHours, result.declaredWattHours, result.waitingWattHours,
-            result.heldWattHours, corrections.before,
+            result.heldWattHours, result.lostWattHours, corrections.before,
         ]
         return (rows + energy).map(\.description).joined(separator: " ")
     }

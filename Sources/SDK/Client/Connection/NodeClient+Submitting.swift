@@ -41,44 +41,6 @@ extension NodeClient {
         }
         throw failure
     }
-
-    /// The registrations that the ledger would refuse now.
-    func refusedRows(_ devices: [ProtoDeviceRegistration], account: AccountID) async throws -> [V1
-        .RefusedRow]
-    {
-        let list: String = try ProtoDeviceRegistration.jsonString(from: devices)
-        let answer: Answer = try await send(
-            .post, memberURL + MemberResource.dryRun.path,
-            body: Array(#"{"account":"\#(account)","devices":\#(list)}"#.utf8),
-            type: "application/json")
-        guard answer.status == 200 else { throw failure(answer, MemberResource.dryRun.path) }
-        return try MemberResource.dryRun.decode(answer.bytes).refused
-    }
-
-    /// The rows that the ledger would refuse now, after withdrawing the replaced readings.
-    ///
-    /// - Parameter isDeferred: whether rows above the expected generation are held, not refused.
-    func refusedRows(
-        _ reads: [ReadRow], account: AccountID, replacing replaced: [ProtoReplacedReads] = [],
-        isDeferred: Bool = false
-    ) async throws -> [V1.RefusedRow] {
-        var body =
-            "{\"account\":\"\(account)\",\"reads\":\(try ProtoReadColumns(reads).jsonString())"
-        if !replaced.isEmpty {
-            body += ",\"replaces\":\(try ProtoReplacedReads.jsonString(from: replaced))"
-        }
-        if isDeferred { body += ",\"deferred\":true" }
-        let answer = try await send(
-            .post, memberURL + MemberResource.dryRun.path, body: Array((body + "}").utf8),
-            type: "application/json")
-        if isDeferred, answer.status == 400 {
-            // Nodes up to 0.10.0 do not know the member.
-            return try await refusedRows(reads, account: account, replacing: replaced)
-                .filter { $0.refusalCode != .aboveExpected }
-        }
-        guard answer.status == 200 else { throw failure(answer, MemberResource.dryRun.path) }
-        return try MemberResource.dryRun.decode(answer.bytes).refused
-    }
 }
 
 extension V1.PendingTransaction {

@@ -61,7 +61,7 @@ extension ReadForecast {
     private struct Pool: Hashable {
         let country: CountryCode
         let year: Int
-        let outcome: ExpectedGrades.Outcome
+        let outcome: RowOutcome
     }
 
     package func issuance(waits: Bool = false) async throws -> [AccountID: ExpectedIssuance] {
@@ -79,6 +79,12 @@ extension ReadForecast {
         let period: Range<Timestamp>
         let wattHours: UInt64
         let isHeld: Bool
+
+        var row: ReadRow {
+            ReadRow(
+                device: device.id, start: period.lowerBound, end: period.upperBound,
+                energy: WattHours(wattHours), kind: .history)
+        }
     }
 
     /// In the order of the import, which begins with the corrections.
@@ -117,25 +123,30 @@ extension ReadForecast {
         var result = ExpectedIssuance()
         var pools: [Pool: UInt64] = [:]
         let projects = try await recorded.client.all(.projects(owner: owner, kind: .default))
-        var grades: ExpectedGrades = try await .init(
-            of: owner, owned.map(\.device.id), pools: projects, waits: waits, recorded.client)
-        for new in try await newEnergy(of: owner, owned) {
-            guard !new.isHeld else {
-                // The node has not checked the size of attested readings yet.
-                result.heldWattHours += min(new.wattHours, UInt64(UInt32.max))
-                continue
-            }
+        let all: [NewEnergy] = try await newEnergy(of: owner, owned)
+        for new in all where new.isHeld {
+            // The node has not checked the size of attested readings yet.
+            result.heldWattHours += min(new.wattHours, UInt64(UInt32.max))
+        }
+        let accepted: [NewEnergy] = all.filter { !$0.isHeld && $0.wattHours > 0 }
+        guard !accepted.isEmpty else { return result }
+        let client: NodeClient = recorded.client
+        let needsApprovals: Bool = try await client.requiresApprovals()
+        // Without approvals the answer is known, and nodes of earlier versions cannot give it.
+        let outcomes: [RowOutcome] =
+            needsApprovals || projects.contains { $0.grade == .reviewed }
+            ? try await client.outcomes(of: accepted.map(\.row), account: owner, waits: waits)
+            : accepted.map { _ in .issued(.declared, facility: nil) }
+        for (new, outcome) in zip(accepted, outcomes) {
             let middle: Timestamp = .init(
                 (new.period.lowerBound.rawValue + new.period.upperBound.rawValue) / 2)
             let pool: Pool = .init(
-                country: new.device.country, year: CivilDay(middle).year,
-                outcome: grades.place(new.wattHours, of: new.device, in: new.period))
+                country: new.device.country, year: CivilDay(middle).year, outcome: outcome)
             pools[pool, default: 0] += new.wattHours
         }
-        guard !pools.isEmpty else { return result }
-        add(pools, after: projects, needsApprovals: grades.allowance != nil, to: &result)
-        if result.declaredWattHours != nil { result.mayWait = grades.hasRules10 }
-        result.hasReservations = try await recorded.client.first(.reservations(owner: owner)) != nil
+        add(pools, after: projects, needsApprovals: needsApprovals, to: &result)
+        if result.declaredWattHours != nil { result.mayWait = try await client.hasRules10() }
+        result.hasReservations = try await client.first(.reservations(owner: owner)) != nil
         return result
     }
 

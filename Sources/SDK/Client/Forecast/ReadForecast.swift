@@ -36,6 +36,9 @@ package struct ReadForecast {
     package private(set) var series: [ExternalID: Series] = [:]
     package private(set) var corrections: [(id: ExternalID, change: ReadCorrection)] = []
 
+    /// The energy of other readings that the corrections would withdraw with theirs.
+    private(set) var lostWattHours: UInt64 = 0
+
     /// The position of each accepted row in the import. An allowance goes to the first ones.
     private(set) var order: [Intake.ReadRecord.Place: Int] = [:]
 
@@ -71,7 +74,9 @@ package struct ReadForecast {
             try await importer.submitRest()
             self.recorded = importer.recorded
             for read in importer.report.permitted { order[read.record.place] = order.count }
-            try await take(importer.report.take().events, of: batch, copies, refuse)
+            let results: (events: [ReadEvent], totals: ReadTotals) = importer.report.take()
+            lostWattHours += results.totals.lostWattHours
+            try await take(results.events, of: batch, copies, refuse)
         }
         let rest = max(0, file.rowCount - counts.values.reduce(0, +))
         counts[.empty] = file.blankRows + file.skippedRows

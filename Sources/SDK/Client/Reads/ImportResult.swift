@@ -80,6 +80,7 @@ extension ImportResult {
         refused = forecast.counts[.refused, default: 0]
         unchecked = forecast.counts[.unchecked, default: 0]
         withdrawn = forecast.corrections.reduce(0) { $0 + $1.change.readings }
+        lostWattHours = forecast.lostWattHours
         describe(forecast.file, forecast.recorded)
     }
 

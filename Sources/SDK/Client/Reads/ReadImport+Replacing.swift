@@ -18,7 +18,7 @@ extension ReadImport {
 
     /// What a dry run says of a set of replacements.
     private enum Trial {
-        case rows([V1.RefusedRow])
+        case rows([V1.RefusedRow], lostWattHours: UInt64?)
         case refused(ImportProblem, isTooLarge: Bool)
     }
 
@@ -41,7 +41,7 @@ extension ReadImport {
                 } else {
                     refuse(part, because: isTooLarge ? ReadImport.tooLarge(part) : reason)
                 }
-            case .rows(let refusals):
+            case .rows(let refusals, let lost):
                 let held = refusals.filter { $0.refusalCode == .aboveExpected }
                 let wrong = refusals.filter { $0.refusalCode != .aboveExpected }
                 let devices = Dictionary(grouping: part) { $0.records.first?.externalID.text ?? "" }
@@ -58,7 +58,7 @@ extension ReadImport {
                         change.isHeld = !held.isEmpty
                         report.notify(.replaceable(change, by: one.records))
                     }
-                    report.permit(reads)
+                    report.permit(reads, losing: lost ?? 0)
                 } else if try await recorded.hasRules7() {
                     try await submit(part, replacing: replaced, mayBeHeld: !held.isEmpty)
                 } else {
@@ -125,17 +125,19 @@ extension ReadImport {
             size + ReadImport.spareBytes <= LedgerLimits.transactionBytes
         else { return .refused(ImportProblem(), isTooLarge: true) }
         do {
-            let refusals = try await signer.client.refusedRows(
+            let found: V1.RefusedRows = try await signer.client.dryRun(
                 rows, account: signer.account, replacing: replaced)
-            let held = refusals.filter { $0.refusalCode == .aboveExpected }
-            guard !held.isEmpty else { return .rows(refusals) }
+            let held = found.refused.filter { $0.refusalCode == .aboveExpected }
+            if held.isEmpty { return .rows(found.refused, lostWattHours: found.lostWattHours) }
             // Rows that are held count towards the ceilings of the others.
-            let wrong = try await signer.client.refusedRows(
+            let deferred: V1.RefusedRows = try await signer.client.dryRun(
                 rows, account: signer.account, replacing: replaced, isDeferred: true)
-            return .rows(held + wrong)
+            return .rows(held + deferred.refused, lostWattHours: found.lostWattHours)
         } catch ClientFailure.refused(let reason) {
             // A node of 0.6.0 does not know the member, and cannot check the rows beforehand.
-            if reason.status == 400, try await !recorded.hasRules7() { return .rows([]) }
+            if reason.status == 400, try await !recorded.hasRules7() {
+                return .rows([], lostWattHours: nil)
+            }
             return .refused(
                 ReadImport.notWithdrawn(reason),
                 isTooLarge: reason.status == 413

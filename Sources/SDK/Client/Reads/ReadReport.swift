@@ -64,7 +64,12 @@ struct ReadReport {
     }
 
     /// Counts rows that a dry run did not refuse.
-    mutating func permit(_ reads: [WholeRead], as status: ReadEvent.Status = .acceptable) {
+    ///
+    /// - Parameter lost: the Wh of other readings that would go with those that they replace.
+    mutating func permit(
+        _ reads: [WholeRead], as status: ReadEvent.Status = .acceptable, losing lost: UInt64 = 0
+    ) {
+        totals.lostWattHours &+= lost
         permitted += reads
         totals.accepted += reads.count
         totals.wattHours = reads.reduce(totals.wattHours) { $0 &+ $1.wattHours.rawValue }

@@ -56,10 +56,13 @@ struct DryRunOrder {
     var replaced: [ProtoReplacedReads] = []
     /// From the optional member `deferred`.
     var isDeferred: Bool = false
+    /// From the optional member `gradeAfterWattHours`, which asks for grades instead of refusals.
+    var spentAllowance: UInt64?
 
     init(parsing bytes: [UInt8]) throws {
         let members = try JSONMembers(
-            parsing: bytes, names: ["account", "reads", "replaces", "deferred", "devices"])
+            parsing: bytes,
+            names: ["account", "reads", "replaces", "deferred", "devices", "gradeAfterWattHours"])
         account = try members.value("account", .account)
         if members.has("devices") {
             let limit: Int = LedgerLimits.devicesPerTransaction
@@ -86,6 +89,9 @@ struct DryRunOrder {
             throw Problem.badBody("#/reads", "The columns differ in length.")
         }
         self.rows = rows
+        if members.has("gradeAfterWattHours") {
+            spentAllowance = try members.value("gradeAfterWattHours", "a number") { $0.unsigned }
+        }
         isDeferred =
             try members.has("deferred")
             && members.value("deferred", "true or false") { json -> Bool? in

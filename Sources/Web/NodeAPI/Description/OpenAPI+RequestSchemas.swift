@@ -1,7 +1,7 @@
 /// Bodies of requests.
 extension OpenAPI {
     static let requestSchemas: [String: Shape] = [
-        "RefusedRows": .object([
+        "RefusedRows": Shape.object([
             "account": .account, "rows": .small,
             "refused": .list(
                 .object(
@@ -11,6 +11,10 @@ extension OpenAPI {
                         "pointer": .text("The field."), "refusal": .small, "limit": .number,
                         "excess": .number,
                     ], optional: ["limit", "excess"])),
+        ]).with(optional: [
+            "lostWattHours": .described(.number, "Energy of other readings that `replaces` costs."),
+            "outcomes": .list(.words(["declared", "reviewed", "waiting", "paused"])),
+            "facilities": .list(.orNull(.project)),
         ]),
         "DryRun": .object(
             [
@@ -19,7 +23,9 @@ extension OpenAPI {
                 "deferred": .described(
                     .boolean, "Reads above the expected generation are held, not refused."),
                 "devices": .list(.open("DeviceRegistration in Protobuf's JSON, instead of reads.")),
-            ], optional: ["reads", "replaces", "deferred", "devices"]),
+                "gradeAfterWattHours": .described(
+                    .number, "Requests each row's outcome, once so much allowance is spent."),
+            ], optional: ["reads", "replaces", "deferred", "devices", "gradeAfterWattHours"]),
         "SampleQuery": .object(
             [
                 "plan": .anyOf(["InspectionPlan", "ProtobufInspectionPlan"]), "seed": .hash,

@@ -6,6 +6,7 @@ extension World {
         struct Result: Decodable, Equatable {
             let recorded, known, refused, withdrawn: Int
             let issuedWattHours, declaredWattHours, waitingWattHours, heldWattHours: Int
+            let lostWattHours: Int
         }
 
         let result: Result?

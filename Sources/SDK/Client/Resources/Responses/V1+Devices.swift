@@ -105,8 +105,12 @@ extension V1 {
     /// The result of a dry run.
     package struct RefusedRows: Response {
         package let account: AccountID
-        package let refused: [RefusedRow]
+        package var refused: [RefusedRow]
         package let rows: Int
+        package let lostWattHours: UInt64?
+        /// By row, if grades were requested.
+        package let outcomes: [String]?
+        package let facilities: [PoolID?]?
     }
 
     /// A row that the ledger would refuse.

@@ -134,27 +134,6 @@ struct MemberRoutes: Sendable {
         ) { request, context in try await erase(request, RequestParameters(request, context)) }
     }
 
-    /// Which rows the rules would refuse, the others being accepted.
-    private func dryRun(_ request: Request) async throws -> Response {
-        let bytes = try await MemberRoutes.json(of: request)
-        let order = try DryRunOrder(parsing: bytes)
-        let refusals: [RowRefusal] =
-            if order.devices.isEmpty {
-                try await gateway.dryRun(
-                    reads: order.rows, of: order.account, replacing: order.replaced,
-                    isDeferred: order.isDeferred)
-            } else {
-                try await gateway.dryRun(devices: order.devices, of: order.account)
-            }
-        let refused = refusals.map { CanonicalJSON(row: $0.row, $0.refusal) }
-        let answer: CanonicalJSON = [
-            "account": .id(order.account),
-            "rows": .integer(Int64(order.rows.count + order.devices.count)),
-            "refused": .array(refused),
-        ]
-        return Answer(answer, .none).response(to: request)
-    }
-
     private func erase(_ request: Request, _ asked: RequestParameters) async throws -> Response {
         let root = try asked.identified(by: .hash)
         let bytes = try await MemberRoutes.json(of: request)
@@ -208,18 +187,5 @@ struct MemberRoutes: Sendable {
         var head = (request.headers[.contentType] ?? "").prefix { $0 != ";" }
         while head.last?.isWhitespace == true { head.removeLast() }
         return head.lowercased()
-    }
-}
-
-extension CanonicalJSON {
-    /// A row that the rules refuse, in the words of a problem document.
-    init(row: Int, _ refusal: Refusal) {
-        var members = refusal.members
-        members["row"] = .integer(Int64(row))
-        members["code"] = .string(refusal.code.name)
-        members["title"] = .string(refusal.code.sentence)
-        members["detail"] = .string(refusal.detail)
-        members["pointer"] = .string(refusal.pointer)
-        self = .object(members)
     }
 }
