@@ -33,8 +33,10 @@ struct AttentionList {
         return failuresFirst(own.map { ($0, nil) } + energy + clients)
     }
 
-    /// - Parameter checklist: comes below the list if that has failures, and otherwise above it.
-    func cards(around checklist: HTML) -> HTML {
+    /// - Parameters:
+    ///   - checklist: comes below the list if that has failures, and otherwise above it.
+    ///   - aside: a card for a second column, which the list then joins unless it has failures.
+    func cards(around checklist: HTML, beside aside: HTML) -> HTML {
         var entries: [Entry] = all
         var next: HTML = .empty
         if model.account.status == .active {
@@ -51,9 +53,11 @@ struct AttentionList {
             }
         }
         let isUrgent: Bool = next.isEmpty || entries.contains { $0.item.tone == .bad }
-        return isUrgent
-            ? next + list(tr("Needs attention"), entries) + checklist
-            : next + checklist + list(tr("Also to do"), entries)
+        let urgent: HTML = isUrgent ? list(tr("Needs attention"), entries) : .empty
+        let others: HTML = isUrgent ? .empty : list(tr("Also to do"), entries)
+        guard !aside.isEmpty else { return next + urgent + checklist + others }
+        return .split(
+            next + urgent + checklist, aside: "<div class=\"stack\">\(aside)\(others)</div>")
     }
 
     private static func card(for entry: Entry) -> HTML {

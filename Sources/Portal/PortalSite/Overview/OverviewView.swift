@@ -26,22 +26,27 @@ struct OverviewView {
             hasChart ? GenerationChart(totals: totals, now: model.now).card : balance.byVintage
         let year = FormValues(encoded: "year=\(totals.year)")
         let waiting: WaitingView = .init(model: model)
-        let steps: HTML = AttentionList(model: model).cards(around: model.checklist.card)
         let sections: [HTML] = [
             notice, .stats(figures),
-            model.progress.waiting > 0
-                ? .split(steps, aside: "<div class=\"stack\">\(waiting.card)</div>") : steps,
+            AttentionList(model: model).cards(around: model.checklist.card, beside: waiting.card),
             waiting.devices, model.news?.card ?? .empty,
-            hasChart ? .stats(fleetFigures + [redeemed]) : .empty,
             totals.vintages.isEmpty ? main : .split(main, aside: balance.card),
             ClientTable(model.clients, year, excerpt: Self.clientRows).card,
-            hasChart ? balance.byVintage : .empty,
-            model.files.map { JobListView(model: $0).card } ?? .empty,
-            model.activity.map { ActivityView(model: $0).card } ?? .empty,
+            history(hasChart ? .stats(fleetFigures + [redeemed]) + balance.byVintage : .empty),
         ]
         return PortalPage(
             Phrase("Overview"), menu: .overview, subtitle: subtitle, actions: actions,
             body: "\(sections)")
+    }
+
+    /// Folded, so that the next step stays the page's subject.
+    private func history(_ figures: HTML) -> HTML {
+        let cards: [HTML] = [
+            figures, model.files.map { JobListView(model: $0).card } ?? .empty,
+            model.activity.map { ActivityView(model: $0).card } ?? .empty,
+        ]
+        guard cards.contains(where: { !$0.isEmpty }) else { return .empty }
+        return .folded(tr("More figures and the latest activity"), "\(cards)")
     }
 
     private var subtitle: HTML {
