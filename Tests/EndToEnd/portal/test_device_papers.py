@@ -1,5 +1,6 @@
 """An owner's devices in the portal: their papers, previews and remedies."""
 
+import concurrent.futures
 import datetime
 import re
 
@@ -92,6 +93,35 @@ class DevicePaperTests(PortalNetwork):
         for about, status in ("2027-001", 200), ("DREC101-2026", 200), ("4711", 200), ("", 422):
             answer = Client(self.port).ask("POST", "/my/report", {"about": about, "text": "It is wrong"})
             self.assertEqual(answer[0], status, about)
+
+    def test_new_papers_show_the_reviewer_its_earlier_decline(self):
+        (_, owner), (reviewer, auditor) = self.register("developer"), self.register("auditor")
+        other, second = self.register("auditor")
+        device = self.roof(owner)
+        first = self.send_papers(owner, device, reviewer)
+        self.drec("review", "reject", first, "--note", "The deed is another's", *auditor)
+        for index, (account, signs, is_shown) in enumerate([(reviewer, auditor, True), (other, second, False)]):
+            path = f"/my/papers/{self.send_papers(owner, device, account)}"
+            status, _, page = self.member(f"decliner{index}", signs).ask("GET", path)
+            self.assertEqual((status, f'href="/my/papers/{first}"' in page), (200, is_shown))
+
+    def test_a_double_click_asks_one_question(self):
+        (_, owner), (reviewer, auditor) = self.register("developer"), self.register("auditor")
+        device = self.roof(owner)
+        papers = self.send_papers(owner, device, reviewer)
+        user = self.member("clicker", auditor)
+        form = {"choice": "ask", "note": "Which roof?", "number": "5a" * 16}
+        with concurrent.futures.ThreadPoolExecutor(2) as pool:
+            answers = list(pool.map(lambda _: user.ask("POST", f"/my/papers/{papers}", form), range(2)))
+        self.assertLessEqual({status for status, _, _ in answers}, {200, 303})
+        self.assertEqual(user.ask("GET", f"/my/papers/{papers}")[2].count("Which roof?"), 1)
+
+    def test_readings_may_have_a_column_of_payment_ids(self):
+        owner = self.register("developer")[1]
+        device = self.roof(owner)
+        table = f"device,start,end,wh,paymentId\n{NAME},2024-05-01T00:00Z,2024-05-02T00:00Z,7000,P-1\n"
+        self.drec("readings", "submit", self.write("paid.csv", table), *owner)
+        self.assertEqual(self.json("device", "show", device)["wattHours"], 7000)
 
     def test_a_reversal_without_its_time_names_the_field(self):
         table = self.write("reversal.csv", f"deviceExternalId,paymentId,status\n{NAME},7,reversed\n")

@@ -12,6 +12,8 @@ import Workflows
 /// Papers about devices, with the reasons for a closer look at some of them.
 struct PapersModel {
     private static let pageSize: Int = 25
+    /// The number of an owner's latest papers that are searched for declined devices.
+    private static let earlierPapers: Int = 50
 
     let thread: DocumentThread
     let declined: DeviceRanges
@@ -76,6 +78,7 @@ struct PapersModel {
         model.flagged = try await Set(page.flaggedDevices().map(\.device))
         try await model.findWaiting(among: named, on: page)
         try await model.findLookAlikes(client)
+        if page.visitor.isReviewer { try await model.findEarlierDeclines(on: page) }
         let inPapers: DeviceRanges? = thread.first.devices()
         for device in devices {
             if device.suspension != nil { model.note(tr("It is suspended."), on: device) }
@@ -144,6 +147,30 @@ struct PapersModel {
                 tr(
                     "{energy} kWh are unusually high, and need <a>a review of their own</a>.",
                     ["energy": PhraseValue.number(device.held.thousandth)], link: .reviews))
+        }
+    }
+
+    /// New or revised papers must not hide that this reviewer has declined a device before.
+    private mutating func findEarlierDeclines(on page: some VisitorPage) async throws {
+        let papers: V1.DocumentHeader = thread.first.header
+        let reviewer: AccountID = page.visitor.account
+        let numbers: [LogIndex] = try await page.pages.node.chain.read { chain in
+            try chain.papers(of: reviewer).filter {
+                $0.thread == $0.number && $0.author == papers.author && $0.number < papers.number
+            }.map(\.number)
+        }
+        var threads: [DocumentThread] = [thread]
+        if !numbers.isEmpty {
+            threads += try await page.business.threads(Array(numbers.prefix(Self.earlierPapers)))
+        }
+        var open: Set<DeviceID> = .init(devices.filter { !isApproved($0) }.map(\.id))
+        open.subtract(declined.devices)
+        for earlier in threads {
+            for id in earlier.devices(declinedAfter: earlier.number).devices
+            where open.remove(id) != nil {
+                findings[id, default: []].append(
+                    tr("You declined <a>its earlier papers</a>.", link: .paper(earlier.number)))
+            }
         }
     }
 

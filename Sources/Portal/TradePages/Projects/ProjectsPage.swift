@@ -46,8 +46,9 @@ struct ProjectsPage: VisitorPage {
             let sellers: [AccountID] = clients.filter { $0.roles.contains(.trading) }.map(
                 \.account.id)
             view.lacksMandates = sellers.count < clients.count
-            var owned: [DeviceID] = []
-            for owner in [visitor.account] + sellers {
+            let own: DeviceRanges = try await pages.node.ownedDevices(visitor.account)
+            var owned: [DeviceID] = Array(own.devices)
+            for owner in sellers {
                 owned += try await pages.node.ownedDevices(owner).devices
             }
             let free: DeviceRanges = .init(owned.filter { !taken.contains($0) })
@@ -55,7 +56,6 @@ struct ProjectsPage: VisitorPage {
             let limit: Int = view.searchesAll ? .max : Int(ProjectPresentation.deviceLimit)
             let searched: [DeviceID] = Array(free.devices.prefix(limit))
             // Selling for a client does not open its private data.
-            let own: DeviceRanges = try await pages.node.ownedDevices(visitor.account)
             view.drafts = try await drafts(
                 for: searched.filter(own.contains),
                 andOfClients: searched.filter { !own.contains($0) })

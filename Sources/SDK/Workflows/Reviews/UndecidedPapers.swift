@@ -1,7 +1,7 @@
 package import Client
 package import Ledger
 import LedgerSchema
-import Primitives
+package import Primitives
 import Wire
 
 /// The papers that await a reviewer, the oldest first, each with the devices that are not decided.
@@ -156,11 +156,12 @@ extension OpenedDocument {
 
 extension DocumentThread {
     /// The devices that a reviewer has declined since the papers were last revised.
-    package var declinedDevices: DeviceRanges {
+    package var declinedDevices: DeviceRanges { devices(declinedAfter: first.header.entry) }
+
+    /// The devices that a reviewer has declined after an entry.
+    package func devices(declinedAfter entry: LogIndex) -> DeviceRanges {
         let declines: [DeviceRanges] = documents.dropFirst()
-            .filter {
-                $0.header.author != first.header.author && $0.header.number > first.header.entry
-            }
+            .filter { $0.header.author != first.header.author && $0.header.number > entry }
             .compactMap { $0.devices(in: "declined") }
         return DeviceRanges(Set(declines.flatMap(\.devices)))
     }
