@@ -56,13 +56,18 @@ package struct Phrase: Hashable, Sendable, Codable, CustomStringConvertible {
     package var description: String { text(in: .plain) }
 
     package func text(in language: Language) -> String {
-        parts(in: language).map { part in
+        var sentence: String = ""
+        for part in parts(in: language) {
             switch part {
-            case .text(let text): text
-            case .placeholder(let name): arguments[name]?.text(in: language) ?? "{\(name)}"
-            case .tag: ""
+            case .text(let text):
+                let next: String = FullStop.merged(text, after: sentence.utf8)
+                sentence += next
+            case .placeholder(let name):
+                sentence += arguments[name]?.text(in: language) ?? "{\(name)}"
+            case .tag: break
             }
-        }.joined()
+        }
+        return sentence
     }
 
     /// The translated pattern, or the English one if there is no translation.

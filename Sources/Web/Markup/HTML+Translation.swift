@@ -29,7 +29,7 @@ extension HTML: SentenceArgument {
         self = .empty
         for part in phrase.parts(in: .current) {
             switch part {
-            case .text(let text): self += HTML(text)
+            case .text(let text): self += HTML(FullStop.merged(text, after: beforeEndTags))
             case .tag(.link): if let link { self += "<a href=\"\(link)\">" }
             case .tag(.linkEnd): if link != nil { self += "</a>" }
             case .tag(.bold): self += "<strong>"
@@ -44,6 +44,17 @@ extension HTML: SentenceArgument {
                 }
             }
         }
+    }
+
+    /// The bytes up to the last text, which a name's `</bdi>` and `</a>` follow.
+    private var beforeEndTags: ArraySlice<UInt8> {
+        var rest: ArraySlice<UInt8> = bytes[...]
+        while rest.last == UInt8(ascii: ">"), let start = rest.lastIndex(of: UInt8(ascii: "<")),
+            rest[start...].starts(with: "</".utf8)
+        {
+            rest = rest[..<start]
+        }
+        return rest
     }
 
     package init(value: PhraseValue) {

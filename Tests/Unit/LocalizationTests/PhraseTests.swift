@@ -31,6 +31,17 @@ struct PhraseTests {
     }
 
     @Test(arguments: [
+        ("Sol S.L.", "To Sol S.L. Done."), ("Sol", "To Sol. Done."), ("5.", "To 5.. Done."),
+        ("..", "To ... Done."), ("", "To . Done."),
+    ])
+    func `an abbreviation's full stop also ends the sentence`(name: String, expected: String) {
+        let phrase: Phrase = .init("To <b>{name}</b>. Done.", ["name": PhraseValue.user(name)])
+        #expect(phrase.description == expected)
+        let html: String = .init(decoding: HTML(phrase).bytes, as: UTF8.self)
+        #expect(html.replacing(/<[^>]*>/, with: "") == expected)
+    }
+
+    @Test(arguments: [
         ("en", "2026-07-01 13:45:07 UTC"), ("fr", "1er juil. 2026, 13:45:07 UTC"),
         ("es", "1 jul 2026, 13:45:07 UTC"),
     ])

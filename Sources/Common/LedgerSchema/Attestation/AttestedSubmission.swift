@@ -94,7 +94,9 @@ extension AttestedSubmission: NumberedItem {
 
     package static let list = ListDescription<AttestedSubmission>(
         "verifications", Phrase("Readings for registry certificates"), verb: "attestation list",
-        count: { Phrase("{count} submission", plural: "{count} submissions", count: $0) },
+        count: {
+            Phrase("{count} batch of readings", plural: "{count} batches of readings", count: $0)
+        },
         filters: [
             Filter(.verificationOwner, "account", "Account", .account) {
                 [.number($0.value.account)]

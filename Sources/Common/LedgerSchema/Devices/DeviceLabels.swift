@@ -49,7 +49,8 @@ extension ProtoGridConnection: Labelled {
     package var phrase: Phrase {
         switch self {
         case .offGrid: Phrase("Not connected")
-        case .captive: Phrase("Connected, for own use")
+        // A table that says only "connected: yes" gets this value too.
+        case .captive: Phrase("Connected, no feed-in stated")
         case .exportAllowed: Phrase("Connected, may feed in")
         case .notStated: Phrase("Not stated")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")

@@ -51,10 +51,13 @@ extension InspectionRecord: NumberedItem {
         }
         Field("seed", "Seed", .hashOrNone) { $0.value.seed }
         Field("frameWattHours", "Energy", .wattHoursOrNone) { $0.value.sample.frameWattHours }
-        Field("estimatePpm", "Estimate, ppm", .optional(.number)) { $0.bound?.estimate }
-        Field("atMostPpm", "At most, ppm", .optional(.number), about: "At 95 % confidence.") {
-            $0.bound?.atMost
+        Field("estimatePpm", "Overstated, estimate", .optional(.number), scale: .partsPerMillion) {
+            $0.bound?.estimate
         }
+        Field(
+            "atMostPpm", "Overstated, at most", .optional(.number), about: "At 95 % confidence.",
+            scale: .partsPerMillion
+        ) { $0.bound?.atMost }
         Field("otherDraws", "Other draws", .laterNumber, about: "They share the 5 % of risk.") {
             $0.value.otherDraws
         }

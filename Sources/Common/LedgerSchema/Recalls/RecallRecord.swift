@@ -44,7 +44,7 @@ extension RecallRecord: NumberedItem {
         Field("opener", "Opened by", .account) { $0.value.opener }
         Field("opened", "Opened", .time) { $0.value.opened }
         Field("confirmer", "Confirmed by", .accountOrNone) { $0.value.confirmer }
-        Field("complete", "Wholly marked", .flag) { $0.value.isWhollyMarked }
+        Field("complete", "Applied to all its certificates", .flag) { $0.value.isWhollyMarked }
         Field("appellant", "Appealed by", .accountOrNone) { $0.value.appellant }
         Field("deadline", "Deadline", .timeOrNone, about: "To confirm, appeal or decide.") {
             $0.deadline?.rawValue ?? 0

@@ -56,7 +56,7 @@ extension NodeClient {
             }
         }
         throw ClientFailure.failed(
-            Phrase("An earlier submission is not final yet: {id}.", ["id": transaction.hex]))
+            Phrase("An earlier transaction is not final yet: {id}.", ["id": transaction.hex]))
     }
 }
 
