@@ -201,10 +201,10 @@ class EventTests(NotifyingNetwork):
         file = self.write("june.csv", "device,start,end,wh\nROOF,2024-06-01,2024-07-01,2000500\n")
         entry = str(self.rows("reads", "submit", file, *keys)["held"][0]["entry"])
         self.restart()
-        self.shown(auditor, "1 submission is awaiting your attestation")
+        self.shown(auditor, "1 batch of readings is awaiting your attestation")
         for kind in "auditor", "metering-operator":
             self.drec("verification", "attest", "--from", file, *people[kind][1])
-        self.shown(owner, "attested 1 submission")
+        self.shown(owner, "attested 1 batch of readings")
         self.drec("verification", "issue", "--all", *keys)
         eacs = self.rows("eac", "request", "--all", "--programme", "3", *keys)["requested"][0]["eacs"]
         self.drec("eac", "anchor-all", self.write("issued.csv", f"eacs,number\n{eacs},1\n"), "--issued", "2024-08-31",

@@ -15,6 +15,10 @@ DAYS = [datetime.date(2025, 1, 1) + datetime.timedelta(number) for number in ran
 PHOTO = {"name": "meter.jpg", "mimeType": "image/jpeg", "buffer": b"\xff\xd8\xff\xe0 a meter"}
 
 
+def serial(owner, plant):
+    return f"M-{owner[3]}-{plant}"
+
+
 @unittest.skipUnless(CHROMIUM, "there is no Chromium")
 class ScreenWalkTests(PortalWalk):
     def enter(self, page, name, who):
@@ -26,9 +30,9 @@ class ScreenWalkTests(PortalWalk):
     def fleet(self, place, plants):
         """Registers an owner with plants of 25 kW and their daily Wh. Returns it and the devices."""
         _, owner = self.register("developer")
-        table = "".join(f"{name},KEN,{place[0] + index / 20},{place[1]},25,2021-01-05,yes\n"
+        table = "".join(f"{name},KEN,{place[0] + index / 20},{place[1]},25,2021-01-05,yes,{serial(owner, name)}\n"
                         for index, name in enumerate(plants))
-        file = self.write("devices.csv", f"name,country,lat,lon,kW,since,Grid connected\n{table}")
+        file = self.write("devices.csv", f"name,country,lat,lon,kW,since,Grid connected,meterSerial\n{table}")
         devices = [row["device"] for row in self.rows("device", "import", file, *owner)["registered"]]
         self.drec("readings", "submit", self.write("days.csv", "device,start,end,wh\n" + "".join(
             f"{name},{start}T00:00+03:00,{end}T00:00+03:00,{energy}\n" for name, days in plants.items()
@@ -104,6 +108,11 @@ class ScreenWalkTests(PortalWalk):
             self.assertIn("2 devices are drawn", page.inner_text("main"))
             for device, outcome in ((roof, "confirmed"), (ghost, "missing")):
                 page.click(f"tbody a:text-is('{device}')")
+                self.fill(page, serial=serial(owner, "roof").lower())
+                page.click("button:has-text('Compare the number')")
+                self.assertEqual(page.locator("section .notice.good").count(), int(device == roof))
+                self.assertEqual(page.locator("section .notice.bad").count(), int(device == ghost))
+                self.assertNotIn(serial(owner, "ghost"), page.content())
                 self.fill(page, outcome=outcome)
                 page.set_input_files("input[type=file]", PHOTO)
                 self.look(page)

@@ -72,6 +72,25 @@ class UploadTests(UploadCase):
         self.confirm(wanjiru, self.review(wanjiru, url + "?time-zone=Africa/Nairobi"))
         self.assertEqual(self.active(account), 56)
 
+    def test_the_devices_zone_is_proposed_unless_their_days_are_in_utc(self):
+        proposal = re.compile(r'href="([^"]*time-zone=Africa[^"]*)"')
+        for login, accepts, end in (("zawadi", True, "2024-03-01T21:00"), ("baraka", False, "2024-03-02T00:00")):
+            account, person = self.developer_with_roof(login)
+            page = self.review(person, person.upload(OWN + day("roof", 1, 50_000))[1])
+            local = html.unescape(proposal.search(page).group(1))
+            if accepts:
+                page = self.review(person, local)
+                self.assertNotRegex(page, r'class="notice[^\n]*time-zone=')
+            self.confirm(person, page)
+            entry = self.json("transaction", "list", "--account", account, "--action", "submit-reads")["items"][0]
+            self.assertIn(end, self.network.get(f"/v1/entries/{entry['entry']}/reads")[1].decode())
+            # No choice is remembered for these columns.
+            page = self.review(person, person.upload("device,start,end,kwh\n" + day("roof", 2, 50))[1])
+            self.assertEqual(bool(proposal.search(page)), accepts)
+        stated = OWN + "roof,2024-03-01T00:00Z,2024-03-02T00:00Z,50000\n"
+        _, person = self.developer_with_roof("imani")
+        self.assertNotRegex(self.review(person, person.upload(stated)[1]), proposal)
+
     def test_the_forecast_is_what_happens(self):
         account, ann = self.developer_with_roof("ann")
         self.confirm(ann, self.review(ann, ann.upload(OWN + day("roof", 1, 10_700))[1], "Issue 10 D-RECs"))

@@ -410,8 +410,11 @@ class VerificationPageTests(RunningNetwork):
             headline, tone = self.page.inner_text("#state h2"), self.page.get_attribute("#state", "class")
             if statement["standing"] in ("withdrawn", "frozen", "doubted"):
                 is_unlocated = (statement["depth"], statement["standing"]) == ("totals", "doubted")
-                self.assertEqual((tone, headline.split()[-1]), (
-                    "state-faulty", "frozen" if is_unlocated else statement["standing"]), path)
+                is_recalled = statement["standing"] == "frozen" and all(
+                    {"recalled", "recallOpen"} & set(part["notes"])
+                    for part in statement["standingParts"] if part["standing"] == "frozen")
+                fault = "frozen" if is_unlocated else "recalled" if is_recalled else statement["standing"]
+                self.assertEqual((tone, headline.split()[-1]), ("state-faulty", fault), path)
                 self.assertEqual(self.page.locator("#state .badge.good").count(), 0, path)
             else:
                 hides_attestors = statement["depth"] == "holdings" and statement["projects"][0]["attested"]

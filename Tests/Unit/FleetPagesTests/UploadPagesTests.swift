@@ -101,6 +101,15 @@ import Wire
         #expect(page.markup.contains("<option value=\"3:generation\">"))
     }
 
+    @Test func `a proposed time zone is one link away`() throws {
+        var found: ReadingsFindings = findings
+        #expect(try !review(.readings(found)).markup.contains("time-zone="))
+        found.proposedZone = "Asia/Taipei"
+        let view: UploadReviewView = try .init(
+            model: UploadReviewModel(job: job(), choices: ReadChoices(), content: .readings(found)))
+        #expect(view.page.markup.contains("time-zone=Asia"))
+    }
+
     @Test("A check that failed is a warning, and one that was not made is not shown")
     func evidence() throws {
         var found = findings

@@ -7,6 +7,7 @@ import Localization
 import Primitives
 import Synchronization
 import Testing
+import Wire
 
 @testable import PortalAutomation
 @testable import PortalCore
@@ -79,6 +80,22 @@ final class NoticeTests {
         }
         #expect(sentences.allSatisfy { $0.contains(" ") && !$0.contains("{") })
         #expect(Set(sentences).count == sentences.count)
+    }
+
+    @Test(arguments: [ProtoVisitOutcome.confirmed, .smaller, .missing, .unreachable])
+    func `an owner hears of each visit that does not confirm its device`(outcome: ProtoVisitOutcome)
+    {
+        var finding: ProtoInspectionFinding = .init()
+        (finding.device, finding.outcome, finding.document) = (5, outcome, 41)
+        var body: ProtoTransactionBody = .init()
+        body.inspect.findings = [finding]
+        var change: ProtoInspectionChanged = .init()
+        change.step = .findings
+        let news: [LedgerNews] = LedgerNews.inspections(.inspectionChanged(change), body)
+        #expect(news.map(\.kind) == (outcome == .confirmed ? [] : [.deviceUnconfirmed]))
+        #expect(news.allSatisfy { $0.page == .caseThread(LogIndex(40)) })
+        change.step = .reveal
+        #expect(LedgerNews.inspections(.inspectionChanged(change), body).isEmpty)
     }
 
     @Test func `issuance is summed by day, also over New Year`() async throws {

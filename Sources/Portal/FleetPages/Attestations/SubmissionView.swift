@@ -34,7 +34,8 @@ struct SubmissionView {
         return PortalPage(
             Phrase("Readings of {name}", ["name": PhraseValue.user(model.facility)]),
             menu: .attestations, hasProblems: problem != nil,
-            body: notice + .columns(.card(tr("Submission"), actions: model.badge, facts), nextStep))
+            body: notice
+                + .columns(.card(tr("Batch of readings"), actions: model.badge, facts), nextStep))
     }
 
     private var nextStep: HTML {

@@ -38,8 +38,9 @@ struct QueueView {
     private var findings: HTML {
         guard !flagged.isEmpty else { return .empty }
         let text: HTML = tr(
-            "The screen has findings about {count} device.",
-            plural: "The screen has findings about {count} devices.", count: flagged.count)
+            "The automatic checks have findings about {count} device.",
+            plural: "The automatic checks have findings about {count} devices.",
+            count: flagged.count)
         return .notice(.link(.screen, text), .waiting)
     }
 

@@ -20,7 +20,7 @@ struct UploadReviewView {
             if !found.isWide {
                 subtitle.append(tr("{count} row", plural: "{count} rows", count: found.total))
             }
-            body = readings(found)
+            body = zoneProposal(found) + readings(found)
         case .devices(let found): body = DeviceReviewView(model: model, found: found).html
         case .unread(let problem, let outline):
             body = options(outline, nil).unread(problem, back: model.job.menu)
@@ -44,6 +44,19 @@ struct UploadReviewView {
                 file without them</a>.
                 """,
                 link: plain.url(model.job.url)), .neutral)
+    }
+
+    /// The user decides, since some loggers do count their days in UTC.
+    private func zoneProposal(_ found: ReadingsFindings) -> HTML {
+        guard let zone = found.proposedZone else { return .empty }
+        var local: ReadChoices = model.choices
+        local.timeZone = zone
+        let text: HTML = tr(
+            """
+            This file names no time zone, so it is read in UTC. Are its times local? <a>Read it in \
+            {zone}</a>.
+            """, ["zone": zone], link: local.url(model.job.url, replaces: model.replaces))
+        return .notice(text, .waiting)
     }
 
     private func options(_ outline: ColumnOutline?, _ found: ReadingsFindings?)

@@ -47,8 +47,9 @@ struct LedgerNews: Equatable, Sendable {
             proposals = kinds.map { LedgerNews(kind: $0, audience: .members, party: actor) }
         }
         let effects = receipt.events.compactMap(\.event).flatMap { event -> [LedgerNews] in
+            let oversight: [LedgerNews] = recalls(event, body) + inspections(event, body)
             let byOthers: [LedgerNews] =
-                (decisions(event) + trades(event, body) + business(event) + recalls(event, body))
+                (decisions(event) + trades(event, body) + business(event) + oversight)
                 .filter { $0.audience != .account(actor) }
                 .map { news in
                     var news: LedgerNews = news

@@ -46,6 +46,8 @@ extension NoticeKind {
             Phrase("Check which certificates are affected, and whether a sale or report uses them.")
         case .certificatesRecalled:
             Phrase("Their producer owes replacements. The recall’s page shows your next step.")
+        case .deviceUnconfirmed:
+            Phrase("This can lead to a recall. If the finding is wrong, tell the inspector now.")
         case .recallOpened, .recallAppealed, .replacementsOwed:
             Phrase("Read the reasons. The recall’s page shows the deadline and your next step.")
         case .certificatesReplaced:

@@ -25,6 +25,8 @@ extension NoticeKind {
         case .reportReceived: Phrase("Somebody has reported a problem")
         case .pageWithdrawn: Phrase("{name} erased one of your project pages", ["name": name])
         case .deviceSuspended: Phrase("{name} suspended one of your devices", ["name": name])
+        case .deviceUnconfirmed:
+            Phrase("An inspection by {name} did not confirm one of your devices", ["name": name])
         case .deviceReinstated: Phrase("{name} reinstated one of your devices", ["name": name])
         case .recoveryPending:
             Phrase(

@@ -115,20 +115,20 @@ extension NoticeKind {
                 ["source": name])
         case .readingsHeld:
             Phrase(
-                "{count} submission is held for a review",
-                plural: "{count} submissions are held for a review", count: count)
+                "{count} batch of readings is held for a review",
+                plural: "{count} batches of readings are held for a review", count: count)
         case .readingsReleased:
             Phrase(
-                "{name} released {count} submission",
-                plural: "{name} released {count} submissions", count: count, ["name": name])
+                "{name} released {count} batch of readings",
+                plural: "{name} released {count} batches of readings", count: count, ["name": name])
         case .readingsRejected:
             Phrase(
-                "{name} rejected {count} submission",
-                plural: "{name} rejected {count} submissions", count: count, ["name": name])
+                "{name} rejected {count} batch of readings",
+                plural: "{name} rejected {count} batches of readings", count: count, ["name": name])
         case .readingsAttested:
             Phrase(
-                "{name} attested {count} submission",
-                plural: "{name} attested {count} submissions", count: count, ["name": name])
+                "{name} attested {count} batch of readings",
+                plural: "{name} attested {count} batches of readings", count: count, ["name": name])
         case .attestationRevoked:
             Phrase(
                 "{name} revoked {count} attestation",
@@ -141,12 +141,12 @@ extension NoticeKind {
         switch self {
         case .reviewsWaiting:
             Phrase(
-                "{count} submission is awaiting your review",
-                plural: "{count} submissions are awaiting your review", count: count)
+                "{count} batch of readings is awaiting your review",
+                plural: "{count} batches of readings are awaiting your review", count: count)
         case .attestationsWaiting:
             Phrase(
-                "{count} submission is awaiting your attestation",
-                plural: "{count} submissions are awaiting your attestation", count: count)
+                "{count} batch of readings is awaiting your attestation",
+                plural: "{count} batches of readings are awaiting your attestation", count: count)
         case .registryRequestsWaiting: Phrase("The registry has requests to answer")
         case .accountPending:
             Phrase(

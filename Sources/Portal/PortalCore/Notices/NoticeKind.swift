@@ -35,6 +35,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     case registryStep, registryReminder, registrarSilent, issuedAsDeclared
     case sponsorOffered, clientJoined, clientLeft, shareReceived, productLineStopped,
         paymentsRefused
+    case deviceUnconfirmed
 
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
@@ -96,6 +97,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             .approvalStopped, .productLineStopped:
             Rule(.administration, [.devices, .attesting], .singleUntilMany, .papers)
         case .caseMessage: Rule(.administration, .admin, .singleUntilMany, .cases)
+        case .deviceUnconfirmed: Rule(.security, .admin, .singleUntilMany, .cases)
         case .reportReceived: Rule(.administration, .admin, .summed, .cases)
         case .portalRestored, .loginLocked: Rule(.security, .admin, .single, .help.at("restored"))
         case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
@@ -152,7 +154,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
             .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
             .deviceSuspended, .pageWithdrawn, .approvalRevoked, .approvalStopped, .paymentOverdue,
-            .productLineStopped, .paymentsRefused, .sourceStopped,
+            .productLineStopped, .paymentsRefused, .sourceStopped, .deviceUnconfirmed,
             .sourceSilent, .sourceRefused, .sourceDiffers, .certificatesDoubted,
             .certificatesRecalled, .recallOpened, .replacementsOwed, .portalRestored, .loginLocked:
             true
@@ -169,7 +171,7 @@ package enum NoticeTopic: String, CaseIterable, Sendable {
 
     package var label: Phrase {
         switch self {
-        case .security: Phrase("Security: access, suspensions and frozen certificates")
+        case .security: Phrase("Security: access, suspensions, recalls and inspections")
         case .trading: Phrase("Transfers, sales, reservations and orders")
         case .readings: Phrase("Imports, and decisions on your readings")
         case .issuance: Phrase("Issued certificates, once a day")

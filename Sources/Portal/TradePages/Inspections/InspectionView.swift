@@ -1,4 +1,5 @@
 import Client
+import FormData
 import Ledger
 import LedgerSchema
 import Localization
@@ -139,10 +140,27 @@ struct InspectionView {
             ]
             facts += DecisionView.Item(device, months: []).facts
         }
+        let details: HTML = .card(tr("Details"), .facts(facts)) + meterCheck(of: id)
         return PortalPage(
             Phrase("Inspection of {id}", ["id": id.description]), menu: .reviews, subtitle: scope,
             actions: .linkButton(path, tr("All visits")),
-            body: form.notice + .split(.card(tr("Details"), .facts(facts)), aside: finding(of: id)))
+            body: form.notice + .split(details, aside: finding(of: id)))
+    }
+
+    /// Any reviewer can draw any device, so it gets no private data. The public hash is enough to
+    /// compare the number on the meter.
+    private func meterCheck(of device: DeviceID) -> HTML {
+        guard let registered = devices[device]?.meterHash else { return .empty }
+        let serial: String = form.values["serial"]
+        let verdict: HTML =
+            DeviceNaming.hash(ofMeter: serial) == registered
+            ? .notice(tr("This is the registered meter."), .good)
+            : .notice(tr("Another number is registered. Hyphens count, so check them."), .bad)
+        let field: HTML.FormField = .init("serial", tr("Serial number on the meter"), value: serial)
+        let question: HTML = .form(
+            path, tr("Compare the number"), isQuestion: true, isPrimary: false,
+            .hidden("device", device.description) + .fields([field]))
+        return .card(tr("Meter"), (serial.isEmpty ? .empty : verdict) + question)
     }
 
     private func finding(of device: DeviceID) -> HTML {

@@ -105,7 +105,7 @@ extension ClaimReport {
             (
                 leftOut > 0,
                 Phrase(
-                    "{amount} kWh are left out, because their evidence is frozen or doubted.",
+                    "{amount} kWh are left out, because they are recalled, frozen or doubted.",
                     ["amount": leftOut.asKilowattHours])
             ),
         ]

@@ -68,8 +68,8 @@ extension Business {
             return SaleWarnings(sentences: [
                 Phrase(
                     """
-                    A reviewer holds energy of this sale to be false. Await the end of recall \
-                    {number}.
+                    A reviewer believes that some energy of this sale is false. Wait until \
+                    recall {number} is decided.
                     """,
                     ["number": open.entry.urlText])
             ])

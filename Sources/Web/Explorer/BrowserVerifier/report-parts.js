@@ -79,7 +79,7 @@ function caveatLines({ incomplete, unbound, leftOut, restates }) {
       + "times."),
     unbound > 0 && tr("{amount} MWh are from redemptions that are not bound to this claim. Another "
       + "report could count them too.", amountOf(unbound)),
-    leftOut > 0 && tr("{amount} MWh are left out, because their evidence is frozen or doubted.",
+    leftOut > 0 && tr("{amount} MWh are left out, because they are recalled, frozen or doubted.",
       amountOf(leftOut)),
     ...restates.map((id) =>
       tr("Restated: this report replaces claim {id}.", { id: element("code", {}, id) })),

@@ -4,6 +4,7 @@ import { FAULTS } from "./verified.js";
 import { day, exactTime, fragment, labelOf, tr } from "./words.js";
 
 const SPENT = ["redeemed", "retired"];
+const RECALLS = ["recallOpen", "recalled"];
 
 function line(word, tone, ...content) {
   return element("p", { "data-told": word }, element("strong", { class: `badge ${tone}` }, word),
@@ -18,7 +19,10 @@ export function verdictOf(statement) {
   }
   if (FAULTS.includes(standing)) {
     const count = energyWhere(statement, (part) => part.standing === standing);
-    return ["state-faulty", faultHeadlines(count, Number(kilowattHours))[standing]];
+    const recalled = energyWhere(statement, (part) => part.standing === "frozen"
+      && part.notes.some((note) => RECALLS.includes(note)));
+    const fault = standing === "frozen" && recalled === count ? "recalled" : standing;
+    return ["state-faulty", faultHeadlines(count, Number(kilowattHours))[fault]];
   }
   if (["holdings", "totals"].includes(depth) && projects.some(({ attested }) => attested)) {
     return ["state-open", tr("The proof holds, but does not show who attested the energy")];
@@ -30,12 +34,15 @@ function faultHeadlines(count, total) {
   return count === total ? {
     withdrawn: tr("The proof holds, but the energy is withdrawn"),
     frozen: tr("The proof holds, but the energy is frozen"),
+    recalled: tr("The proof holds, but the energy is recalled"),
     doubted: tr("The proof holds, but the energy is doubted"),
   } : {
     withdrawn: tr("The proof holds, but {count} of {total} kWh is withdrawn",
       { plural: "The proof holds, but {count} of {total} kWh are withdrawn", count, total }),
     frozen: tr("The proof holds, but {count} of {total} kWh is frozen",
       { plural: "The proof holds, but {count} of {total} kWh are frozen", count, total }),
+    recalled: tr("The proof holds, but {count} of {total} kWh is recalled",
+      { plural: "The proof holds, but {count} of {total} kWh are recalled", count, total }),
     doubted: tr("The proof holds, but {count} of {total} kWh is doubted",
       { plural: "The proof holds, but {count} of {total} kWh are doubted", count, total }),
   };

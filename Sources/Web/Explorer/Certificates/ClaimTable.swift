@@ -11,9 +11,17 @@ struct ClaimTable {
 
     let readings: [ReadWindow]
     let network: Digest
+    /// The countries of the readings' devices.
+    let countries: [String]
 
+    /// Folded, since only auditors need the hashes.
+    ///
     /// - Parameter json: the address of all of them.
     func html(all json: String) -> HTML {
+        readings.isEmpty ? .empty : .folded(tr("Readings and their ids"), list(all: json))
+    }
+
+    func list(all json: String) -> HTML {
         let items = readings.prefix(ClaimTable.limit).map { reading -> HTML in
             let evidence = reading.evidenceHash(network: network)
             let claim = reading.claimID(network: network, evidence: evidence)
@@ -24,7 +32,8 @@ struct ClaimTable {
                     [
                         "energy": Words.energy(reading.energy.rawValue),
                         "device": HTML.link(reading.device),
-                        "days": Words.localDays(from: reading.start, to: reading.end),
+                        "days": Words.localDays(
+                            from: reading.start, to: reading.end, in: countries),
                     ]),
                 [
                     """
@@ -33,7 +42,6 @@ struct ClaimTable {
                     """
                 ])
         }
-        guard !items.isEmpty else { return .empty }
         let rest: HTML =
             readings.count > ClaimTable.limit
             ? .paragraph(
@@ -41,6 +49,6 @@ struct ClaimTable {
                     "These are the first {shown}. <a>More as JSON</a>", ["shown": ClaimTable.limit],
                     link: json))
             : .empty
-        return HTML.section(tr("Readings and their ids"), HTML.feed(items) + rest)
+        return HTML.feed(items) + rest
     }
 }

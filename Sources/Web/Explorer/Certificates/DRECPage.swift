@@ -36,7 +36,9 @@ struct DRECPage: Sendable {
         let inspection: HTML = try await InspectionCard(
             coverage: gateway.inspections(covering: [range]), record: record
         ).html(&names)
-        let claims = ClaimTable(readings: record.sources.map(\.read), network: gateway.network.hash)
+        let claims: ClaimTable = .init(
+            readings: record.sources.map(\.read), network: gateway.network.hash,
+            countries: [project?.value.country ?? ""])
         return Page(
             title: Phrase(verbatim: range.description), heading: heading,
             body: """

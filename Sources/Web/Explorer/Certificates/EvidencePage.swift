@@ -15,17 +15,19 @@ struct EvidencePage: Sendable {
             let record: AttestedSubmission = try await gateway.item(number)
         else {
             return Notices.notFound(
-                Phrase("Submission {number}", ["number": PhraseValue.user(asked.id)]))
+                Phrase("Readings {number}", ["number": PhraseValue.user(asked.id)]))
         }
         var names = AccountNames(gateway)
         let value = record.value
-        let facility = try await gateway.project(PoolID(value.project))?.value.facility ?? ""
+        let pool: ProtoProjectValue? = try await gateway.project(PoolID(value.project))?.value
+        let facility: String = pool?.facility ?? ""
         let path = "/verifications/\(number)"
         let all = try await HTML.facts(of: record, names: &names)
         let claims = ClaimTable(
             readings: try await gateway.reads(
                 by: record.entry, from: 0, limit: ClaimTable.limit + 1)?
-                .map(\.window) ?? [], network: gateway.network.hash)
+                .map(\.window) ?? [], network: gateway.network.hash,
+            countries: [pool?.country ?? ""])
         let doubted = try await doubted(of: value)
         let badge = doubted.isEmpty ? record.badge : HTML.badge(doubted)
         let owner = try await names.link(AccountID(value.account))

@@ -19,8 +19,8 @@ struct OfferPage: Sendable {
         else { return try await over(asked.id) }
         var names = AccountNames(gateway)
         let path = "/offers/\(number)"
-        let country = Words.country(
-            try await gateway.project(range.series.project)?.value.country ?? "")
+        let code: String = try await gateway.project(range.series.project)?.value.country ?? ""
+        let country: String = Words.country(code)
         let seller = try await names.link(AccountID(offer.value.seller))
         let declaration: HTML = try await declaration(behind: offer, &names)
         let portal = site.isInPortal ? "" : site.portal
@@ -37,7 +37,8 @@ struct OfferPage: Sendable {
         let what = try await self.goods(range, known, &names)
         let heading = isOpen ? tr("What is sold") : tr("What was offered")
         let claims = ClaimTable(
-            readings: known?.sources.map(\.read) ?? [], network: gateway.network.hash)
+            readings: known?.sources.map(\.read) ?? [], network: gateway.network.hash,
+            countries: [code])
         let all = try await HTML.facts(of: offer, names: &names)
         let converted = offer.convertedPrice.map { HTML($0.sentence) } ?? .empty
         return Page(

@@ -14,7 +14,7 @@ extension RedemptionPage {
     ) async throws -> HTML {
         let value = record.value
         var generated = generation.period.map {
-            HTML(Words.localDays(from: $0.lowerBound, to: $0.upperBound))
+            HTML(Words.localDays(from: $0.lowerBound, to: $0.upperBound, in: countries))
         }
         if record.parts.worst == .frozen, !record.parts.areRecalled {
             generated = generated.map { tr("{days}, without frozen energy", ["days": $0]) }

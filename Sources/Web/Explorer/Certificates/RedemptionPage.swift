@@ -59,7 +59,7 @@ struct RedemptionPage: Sendable {
                 \(try await facts(record, generation, countries, &names))\
                 \(try await rangeTable(record, generation))
                 \(note)\(proof)</article>
-                \(downloads(record))\(allDevices(generation))\(claimIDs(record))
+                \(downloads(record))\(allDevices(generation))\(claimIDs(record, in: countries))
                 \(try await history(of: ranges, entry, &names))
                 """,
             json: "/v1\(path)", path: path,

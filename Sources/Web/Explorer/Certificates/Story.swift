@@ -11,6 +11,7 @@ struct Story {
     /// `250 kWh of solar energy from 3 devices (India), generated 22–28 November 2021`.
     static func origin(of record: ProvenanceRecord, country: String?) -> HTML {
         let energy = Words.energy(record.range.count * WattHours.perDREC)
+        let codes: [String] = [country ?? ""]
         let country = country.map(Words.country) ?? record.range.series.project.description
         let (devices, isComplete) = (record.devices.count, record.isOriginComplete)
         let periods =
@@ -27,10 +28,10 @@ struct Story {
                 plural: "{energy} of solar energy from at least {count} devices ({country})",
                 count: devices, ["energy": energy, "country": country])
         }
+        let days: String = Words.localDays(from: start, to: end, in: codes)
         return tr(
             "{energy} of solar energy from {count} device ({country}), generated {days}",
             plural: "{energy} of solar energy from {count} devices ({country}), generated {days}",
-            count: devices,
-            ["energy": energy, "country": country, "days": Words.localDays(from: start, to: end)])
+            count: devices, ["energy": energy, "country": country, "days": days])
     }
 }

@@ -59,8 +59,8 @@ struct HomePage: Sendable {
         }
         let about = tr(
             """
-            Every certificate is 1 kWh from a real solar device. Check who generated it, who owns \
-            it, and whether it has been redeemed.
+            Each certificate stands for 1 kWh of reported solar energy. Check who generated it, \
+            who reviewed it, and whether it has been redeemed or recalled.
             """
         )
         return """

@@ -46,7 +46,8 @@ extension PoolRecord: ListItem {
                         ? "\(years[0])–\(years[years.count - 1])" : Language.current.list(years)),
                 HTML(id.description),
                 frozen == 0
-                    ? .empty : HTML.badge(tr("{amount} kWh frozen", ["amount": frozen]), .bad),
+                    ? .empty
+                    : HTML.badge(tr("{amount} kWh recalled or frozen", ["amount": frozen]), .bad),
             ], series.isEmpty ? tr("Nothing yet") : HTML(Words.about(issued)))
     }
 }

@@ -86,8 +86,10 @@ enum Words {
     }
 
     /// The days of some readings at their device. The ledger has no time zones, so a window of
-    /// whole days is taken to start at a local midnight, from UTC−10 to UTC+13.
-    static func localDays(from start: Timestamp, to end: Timestamp) -> String {
+    /// whole days is taken to start at a local midnight.
+    static func localDays(from start: Timestamp, to end: Timestamp, in countries: [String])
+        -> String
+    {
         let hour: UInt64 = 3_600
         let day: UInt64 = Timestamp.secondsPerDay
         let length: UInt64 = end > start ? end.rawValue - start.rawValue : 0
@@ -95,9 +97,18 @@ enum Words {
         let excesses: [UInt64] = [0, hour, day - hour]
         guard length > hour, excesses.contains(length % day), start.rawValue.isMultiple(of: 900)
         else { return days(from: start, to: end) }
-        let first: UInt64 = (start.rawValue + 13 * hour) / day
+        let first: UInt64 = (start.rawValue + greatestOffset(in: countries) * hour) / day
         let count: UInt64 = (length + hour) / day
         return days(from: Timestamp(first * day), to: Timestamp((first + count) * day))
+    }
+
+    /// The hours by which clocks may be ahead of UTC. Midnight at UTC−11 is also midnight at
+    /// UTC+13, and likewise at UTC−10 and UTC+14, so only the country tells which date it starts.
+    private static func greatestOffset(in countries: [String]) -> UInt64 {
+        let atMinus11: Set<String> = ["ASM", "NIU", "UMI"]
+        let beyondPlus13: Set<String> = ["KIR", "NZL", "TON", "WSM"]
+        if !atMinus11.isDisjoint(with: countries) { return 12 }
+        return beyondPlus13.isDisjoint(with: countries) ? 13 : 14
     }
 
     /// The days that a half-open window touches, as short as it can be said: `2021`,

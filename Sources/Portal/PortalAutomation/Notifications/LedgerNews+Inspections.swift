@@ -1,0 +1,28 @@
+import PortalCore
+import Primitives
+import Wire
+
+/// News for the owners of devices that an inspector's visit did not confirm.
+extension LedgerNews {
+    static func inspections(_ event: ProtoEvent.OneOf_Event, _ body: ProtoTransactionBody)
+        -> [LedgerNews]
+    {
+        guard case .inspectionChanged(let change) = event, change.step == .findings else {
+            return []
+        }
+        return body.inspect.findings.filter { $0.outcome != .confirmed }.map(adverse)
+    }
+
+    private static func adverse(_ finding: ProtoInspectionFinding) -> LedgerNews {
+        var range: ProtoDeviceRange = .init()
+        range.first = finding.device
+        range.last = finding.device
+        var news: LedgerNews = .init(kind: .deviceUnconfirmed, audience: .deviceOwners([range]))
+        // The field holds the number of the case plus one.
+        news.page =
+            finding.document > 0
+            ? .caseThread(LogIndex(finding.document - 1))
+            : PortalURL(publicPage: "/devices/\(DeviceID(finding.device))")
+        return news
+    }
+}

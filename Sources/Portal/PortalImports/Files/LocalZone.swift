@@ -1,0 +1,47 @@
+import Client
+import Intake
+import Ledger
+import Primitives
+
+/// Finds the time zone to propose for a file that states none.
+enum LocalZone {
+    /// A proposal must hold for all devices of a file, so larger fleets get none.
+    private static let deviceLimit: Int = 1_000
+
+    /// Nil if the devices' clocks show UTC or differ, or if their readings have other days.
+    static func name(for forecast: ReadForecast, _ client: NodeClient) async throws -> String? {
+        guard forecast.file.assumesZone, !forecast.file.isDerived,
+            forecast.counts[.unchecked] == nil, forecast.series.count <= deviceLimit
+        else { return nil }
+        let ids: [DeviceID] = forecast.series.values.map(\.device.id)
+        let devices: [DeviceID: V1.Device] = try await client.devices(ids)
+        let names: Set<String?> = Set(devices.values.map(zoneName))
+        let zones: [Zone] = names.compactMap { $0.flatMap { Zone($0) } }
+        let clocks: Set<[Int]> = Set(zones.map { offsets(of: $0, from: client.clock.now) })
+        guard zones.count == names.count, clocks.count == 1,
+            clocks.joined().contains(where: { $0 != 0 }),
+            let zone = zones.min(by: { $0.name < $1.name })
+        else { return nil }
+        var recorded: RecordedReads = forecast.recorded
+        let latest: [ExternalID: ReadRow] = try await recorded.latest(
+            of: Array(forecast.series.keys))
+        // After readings in UTC, a change of zone would leave a gap or an overlap.
+        return latest.values.allSatisfy { hasWholeDays($0, in: zone) } ? zone.name : nil
+    }
+
+    private static func zoneName(of device: V1.Device) -> String? {
+        Zone.name(
+            in: device.country.description,
+            near: (device.latitudeHundredths, device.longitudeHundredths))
+    }
+
+    /// One for each season, since many zones of a country differ only in name.
+    private static func offsets(of zone: Zone, from now: Timestamp) -> [Int] {
+        let season: Int = 91 * Int(Timestamp.secondsPerDay)
+        return (0..<4).map { zone.offset(at: Int(now.rawValue) + $0 * season) }
+    }
+
+    private static func hasWholeDays(_ row: ReadRow, in zone: Zone) -> Bool {
+        [row.start, row.end].allSatisfy { LocalDay($0, in: zone).start(in: zone) == $0 }
+    }
+}
