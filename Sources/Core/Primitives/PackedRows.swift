@@ -2,7 +2,8 @@
 ///
 /// The bytes are the number of rows (two bytes), and then the columns. A column has one byte with
 /// two widths, its least value in the first width, and each row's excess over that in the second.
-/// Numbers are little-endian. A column of equal values takes no bytes for its rows.
+/// Numbers are little-endian. A column of equal values takes no bytes for its rows. Four bytes of
+/// checksum come last, since any changed cell would still be a number.
 package struct PackedRows: Sendable {
     private struct Column {
         let least: UInt64
@@ -10,14 +11,20 @@ package struct PackedRows: Sendable {
         let offset: Int
     }
 
+    private static let checksumBytes: Int = 4
+
     package let count: Int
     private let bytes: [UInt8]
     private var columns: [Column] = []
 
-    /// Nil unless the bytes are a table with at least one row and this many columns.
+    /// Nil unless the bytes are an undamaged table with at least one row and this many columns.
     package init?(_ stored: UnsafeRawBufferPointer, columns columnCount: Int) {
-        guard stored.count > 2 else { return nil }
-        bytes = Array(stored)
+        let end: Int = stored.count - Self.checksumBytes
+        guard end > 2,
+            UInt32(littleEndian: stored.loadUnaligned(fromByteOffset: end, as: UInt32.self))
+                == Self.checksum(of: UnsafeRawBufferPointer(rebasing: stored[..<end]))
+        else { return nil }
+        bytes = Array(stored[..<end])
         count = Int(bytes[0]) | Int(bytes[1]) << 8
         columns.reserveCapacity(columnCount)
         var next: Int = 2
@@ -53,7 +60,25 @@ package struct PackedRows: Sendable {
             append(least, width: leastWidth)
             for cell in cells { append(values[cell] - least, width: width) }
         }
+        append(UInt64(bytes.withUnsafeBytes(checksum)), width: checksumBytes)
         return bytes
+    }
+
+    /// Mixes in eight bytes at a time, since every look-up pays for it.
+    private static func checksum(of bytes: UnsafeRawBufferPointer) -> UInt32 {
+        var hash: UInt64 = .init(bytes.count)
+        func mix(_ word: UInt64) {
+            hash = (hash ^ word) &* 0x9E37_79B9_7F4A_7C15
+            hash ^= hash >> 32
+        }
+        let words: Int = bytes.count / 8
+        for word in 0..<words {
+            mix(
+                UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: 8 * word, as: UInt64.self))
+            )
+        }
+        for byte in bytes[(8 * words)...] { mix(UInt64(byte)) }
+        return UInt32(truncatingIfNeeded: hash)
     }
 
     package subscript(row: Int, column: Int) -> UInt64 {

@@ -111,6 +111,14 @@ struct ChainCheckTests {
             ("reads of D1", "UPDATE device_total SET reads = 0 WHERE device = 1"),
             ("energy of ", "UPDATE placement_run SET end = end + 1"),
             ("energy of ", "DELETE FROM placement_run"),
+            (
+                "a run of placements",
+                """
+                UPDATE placement_run SET placements = CAST(
+                    substr(placements, 1, length(placements) - 6) || x'07'
+                    || substr(placements, -5) AS BLOB)
+                """
+            ),
             ("the total of issued", "UPDATE total SET value = value + 1 WHERE name = 'issued'"),
         ])
     func damaged(name: String, sql: String) throws {

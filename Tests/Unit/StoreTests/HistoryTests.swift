@@ -188,9 +188,8 @@ struct HistoryTests {
             for end in bytes.indices {
                 #expect(bytes[..<end].withUnsafeBytes { PackedRows($0, columns: 3) } == nil)
             }
-            bytes[width % 4] = UInt8(truncatingIfNeeded: dice.next())
-            guard let rows = bytes.withUnsafeBytes({ PackedRows($0, columns: 3) }) else { continue }
-            #expect(rows.values.count == 3 * rows.count)
+            bytes[Int(dice.below(UInt64(bytes.count)))] ^= 1 << (width % 8)
+            #expect(bytes.withUnsafeBytes { PackedRows($0, columns: 3) } == nil)
         }
     }
 }
