@@ -27,7 +27,9 @@ struct HistoryMigration {
         guard let free, try db.tableExists("placement") else { return }
         let size: UInt64? = try UInt64.fetchOne(
             db, sql: "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size")
-        let needed: UInt64 = min(largestNeed, 2 * (size ?? 0))
+        // A file of 0.6.0 first gets a sorted copy of its readings, which also passes the log.
+        let copiesReadings: Bool = try !db.tableExists("read_period")
+        let needed: UInt64 = min(copiesReadings ? .max : largestNeed, 2 * (size ?? 0))
         guard free >= needed else {
             throw StoreError.noSpaceToMigrate(megabytes: needed / 1_000_000 + 1)
         }
