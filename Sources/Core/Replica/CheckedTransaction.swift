@@ -21,6 +21,11 @@ package struct CheckedTransaction: Sendable {
         try self.init(checking: Transaction(decoding: bytes, network: network))
     }
 
+    /// See ``Ledger/Transaction/verifyingMeters(with:)``.
+    package func verifyingMeters(with keys: [DeviceID: PublicKey]) -> CheckedTransaction {
+        CheckedTransaction(executed: transaction.verifyingMeters(with: keys))
+    }
+
     /// One of an executed block, whose signatures were all checked.
     init(executed transaction: Transaction) {
         self.transaction = transaction

@@ -59,7 +59,7 @@ package struct DRECNode: Sendable {
     ) throws {
         if let authority { try DRECNode.requireBlocks(in: store, of: authority, logger) }
         let inbox = Inbox(limits: limits, shares: shares)
-        let checked = CheckedTransactions()
+        let checked = CheckedTransactions(store: store)
         let signers = KnownSigners()
         let admission = Admission(shares: shares, store: store, time: environment.time)
         health = Self.health(environment, inbox, limits)

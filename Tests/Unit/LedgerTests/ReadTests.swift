@@ -249,6 +249,19 @@ struct ReadTests {
         for read in bad {
             #expect(try ledger.refusal(of: [read])?.field == "reads[0].meter_signature")
         }
-        try ledger.submit([row(3, by: "meter", ledger.network)])
+        let good = row(3, by: "meter", ledger.network)
+        // A key that a node has verified ahead counts only if it is the device's, and verified.
+        for (read, name, isValid) in [
+            (bad[0], "other", false), (bad[2], "meter", false), (good, "other", true),
+            (good, "meter", true),
+        ] {
+            let bytes = ledger.signed(
+                ledger.body(.submitReads(.init()), as: 3), by: ["developer"], reads: [read])
+            let ahead = try Transaction(decoding: bytes, network: ledger.network)
+                .verifyingMeters(with: [DeviceID(3): key(name).publicKey])
+            var execution = ledger.execution
+            #expect(((try? execution.apply(ahead)) != nil) == isValid)
+        }
+        try ledger.submit([good])
     }
 }

@@ -296,11 +296,10 @@ extension BlockExecution {
     private func checkMeterSignature(
         of row: ReadRow, device: ReadIntake.Revision, intake: ReadIntake
     ) throws {
-        guard let signature = row.meterSignature else { return }
-        var signed = intake.network.bytes
-        row.appendSignedPart(to: &signed)
+        guard row.meterSignature != nil else { return }
         guard let key = PublicKey(bytes: device.details.meterKey),
-            key.verifies(signature, .read, signed)
+            transaction?.verifiedMeterKeys[row.device] == key
+                || row.isSigned(by: key, network: intake.network)
         else { throw Refusal(.meterSignatureInvalid, "meter_signature") }
     }
 

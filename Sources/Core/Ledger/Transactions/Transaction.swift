@@ -24,6 +24,8 @@ package final class Transaction: Sendable {
     /// is body and signatures, everything behind is one field.
     package let readsOffset: Int
     private let bodyBytes: [UInt8]
+    /// For each of these devices, all signed rows are known to be signed by the key.
+    let verifiedMeterKeys: [DeviceID: PublicKey]
 
     /// Signatures of meters among the reads.
     package var meterSignatureCount: Int { reads.count { $0.meterSignature != nil } }
@@ -64,6 +66,20 @@ package final class Transaction: Sendable {
         submission.reserveCapacity(bodyBytes.count + signatures.count * Signature.byteCount)
         for signature in signatures { submission += signature.bytes }
         submissionHash = Digest.sha256(submission)
+        verifiedMeterKeys = [:]
+    }
+
+    init(_ other: Transaction, verifiedMeterKeys: [DeviceID: PublicKey]) {
+        bytes = other.bytes
+        body = other.body
+        signers = other.signers
+        signatures = other.signatures
+        reads = other.reads
+        id = other.id
+        submissionHash = other.submissionHash
+        readsOffset = other.readsOffset
+        bodyBytes = other.bodyBytes
+        self.verifiedMeterKeys = verifiedMeterKeys
     }
 
     /// Verifies every signature in the network's Ed25519 profile.

@@ -1,8 +1,11 @@
 import Foundation
 import Ledger
+import Peering
 import Primitives
 import Replica
+import Store
 import Synchronization
+import Wire
 
 /// Transactions whose signatures this node has checked lately: what came from a client or a peer is
 /// not checked again when a block brings it.
@@ -28,6 +31,10 @@ final class CheckedTransactions: Sendable {
     }
 
     private let state = Mutex(State())
+    /// Has the meters' keys.
+    private let store: ChainStore?
+
+    init(store: ChainStore? = nil) { self.store = store }
 
     subscript(bytes: Data) -> CheckedTransaction? {
         let hash: Digest = Digest.sha256(bytes)
@@ -42,9 +49,28 @@ final class CheckedTransactions: Sendable {
 
     /// Checks one that is not known, and remembers it.
     func checking(_ transaction: Transaction) throws(Refusal) -> CheckedTransaction {
-        let new = try CheckedTransaction(checking: transaction)
+        let new: CheckedTransaction = verifyingMeters(try CheckedTransaction(checking: transaction))
         remember(new)
         return new
+    }
+
+    /// Verifies the meters' signatures with today's keys, so that the driver need not.
+    ///
+    /// A short transaction is left to the driver: it has few, and may be on a thread that must not
+    /// wait for the store. So is any other if the store fails.
+    func verifyingMeters(_ checked: CheckedTransaction) -> CheckedTransaction {
+        guard checked.transaction.bytes.count > PeeringThread.shortBytes else { return checked }
+        let devices: [DeviceID] = checked.transaction.signingDevices
+        guard !devices.isEmpty, let store else { return checked }
+        let keys: [DeviceID: PublicKey]? = try? store.readNow { chain in
+            try devices.reduce(into: [:]) { keys, device in
+                guard keys[device] == nil, let latest = try chain.lastRevision(of: device) else {
+                    return
+                }
+                keys[device] = PublicKey(bytes: latest.value.details.meterKey)
+            }
+        }
+        return checked.verifyingMeters(with: keys ?? [:])
     }
 
     func remember(_ transaction: CheckedTransaction) {

@@ -43,11 +43,10 @@ extension NodeGateway {
                     sender = found.signer?.account
                 }
                 // An id does not cover the signatures, so a known id does not vouch for them.
-                let submission: Inbox.Submission = (
-                    try CheckedTransaction(checking: transaction), sender ?? Admission.unknownSender
-                )
-                try await admission.charge(transaction, to: submission.sender)
-                ready.append((place, submission))
+                let signed: CheckedTransaction = try .init(checking: transaction)
+                let account: AccountID = sender ?? Admission.unknownSender
+                try await admission.charge(transaction, to: account)
+                ready.append((place, (checked.verifyingMeters(signed), account)))
             } catch {
                 results[place...] = [.failure(error)]
             }

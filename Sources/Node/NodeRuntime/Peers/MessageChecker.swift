@@ -135,7 +135,9 @@ struct MessageChecker: Sendable {
             let found =
                 remembers
                 ? try? checked.checking(bytes, network: network)
-                : checked[bytes] ?? (try? CheckedTransaction(decoding: bytes, network: network))
+                : checked[bytes]
+                    ?? (try? CheckedTransaction(decoding: bytes, network: network)).map(
+                        checked.verifyingMeters)
             guard let transaction = found else { return nil }
             result.append(transaction)
         }
