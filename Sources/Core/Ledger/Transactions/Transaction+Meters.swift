@@ -1,4 +1,5 @@
 package import Primitives
+import Wire
 
 /// Meters' signatures take most of the time of a signed reading, and only the state knows their
 /// keys. A node therefore verifies them ahead, and the rules do so only for a key that differs.
