@@ -10,7 +10,7 @@ struct CopyChecks {
     private static let echoDays: Int = 2
     private static let echoKilometres: Double = 300
 
-    private let devices: [ScreenedDevice]
+    private let fleet: StoredFleet
     private let firstDay: Int
     /// The days of each day's quarter, from `firstDay` on.
     private let quarters: [Range<Int>]
@@ -18,18 +18,17 @@ struct CopyChecks {
     private var echoes: [Key: Finding] = [:]
 
     /// - Parameter quarters: consecutive, and covering all readings.
-    init(_ devices: [ScreenedDevice], _ quarters: [Quarter]) {
-        self.devices = devices
+    init(_ fleet: StoredFleet, _ quarters: [Quarter]) throws {
+        self.fleet = fleet
         firstDay = quarters.first?.days.lowerBound ?? 0
         self.quarters = quarters.map(\.days).flatMap { repeatElement($0, count: $0.count) }
-        let series: [DailySeries] = devices.map(\.daily)
-        PatternIndex.sizes.forEachPair(in: series) { checkTwin($0, $1) }
-        PatternIndex.directions.forEachPair(in: series) { copy, source in
-            checkEcho(
+        try PatternIndex.sizes.forEachPair(in: fleet) { try checkTwin($0, $1) }
+        try PatternIndex.directions.forEachPair(in: fleet) { copy, source in
+            try checkEcho(
                 Int(copy.device), of: Int(source.device), lag: Int(copy.day - source.day),
                 over: self.quarters[Int(copy.day) - firstDay])
         }
-        checkOwnEarlierYears()
+        try checkOwnEarlierYears()
     }
 
     /// - Parameter isPlaced: whether the devices near it say something about its position.
@@ -50,56 +49,66 @@ struct CopyChecks {
     }
 
     /// Last year's readings are the nearest to hand, so their test does not depend on the index.
-    private mutating func checkOwnEarlierYears() {
-        for (index, device) in devices.enumerated() where device.daily.days.count > 365 {
-            for quarter in Quarter.all(touching: device.daily.days.dropFirst(364)) {
-                for lag in 364...366 { checkEcho(index, of: index, lag: lag, over: quarter.days) }
+    private mutating func checkOwnEarlierYears() throws {
+        for index in fleet.indices where fleet.dailyDays(of: index).count > 365 {
+            for quarter in Quarter.all(touching: fleet.dailyDays(of: index).dropFirst(364)) {
+                for lag in 364...366 {
+                    try checkEcho(index, of: index, lag: lag, over: quarter.days)
+                }
             }
         }
     }
 
-    private mutating func checkTwin(_ copy: PatternIndex.Entry, _ source: PatternIndex.Entry) {
+    private mutating func checkTwin(_ copy: PatternIndex.Entry, _ source: PatternIndex.Entry) throws
+    {
         let days: Range<Int> = quarters[Int(copy.day) - firstDay]
         let key: Key = Key(device: Int(copy.device), firstDay: days.lowerBound)
         guard twins[key] == nil else { return }
         let lag: Int = Int(copy.day - source.day)
-        let device: ScreenedDevice = devices[key.device]
-        let original: ScreenedDevice = devices[Int(source.device)]
-        guard device.daily.sharesChanges(with: original.daily, over: days, lag: lag) else { return }
-        let values: DayValues = device.daily[days]
-        let earlier: DayValues = original.daily[days.lowerBound - lag..<days.upperBound - lag]
-        guard values.isEnough, device.hasFineMeter(in: values), original.hasFineMeter(in: earlier),
-            let ratio = values.ratio(to: earlier)
+        let original: Int = .init(source.device)
+        let earlierDays: Range<Int> = days.lowerBound - lag..<days.upperBound - lag
+        let series: DailySeries = try fleet.daily(of: key.device, over: days)
+        let sourceSeries: DailySeries = try fleet.daily(of: original, over: earlierDays)
+        guard series.sharesChanges(with: sourceSeries, over: days, lag: lag) else { return }
+        let values: DayValues = series[days]
+        let earlier: DayValues = sourceSeries[earlierDays]
+        guard values.isEnough, fleet.hasFineMeter(key.device, in: values),
+            fleet.hasFineMeter(original, in: earlier), let ratio = values.ratio(to: earlier)
         else { return }
-        let factor: Double = ratio * device.facts.kilowatts / original.facts.kilowatts
-        if let other = backdated(Int(source.device), on: Int(source.day), copying: key, lag: lag) {
+        let factor: Double =
+            ratio * fleet.facts[key.device].kilowatts / fleet.facts[original].kilowatts
+        if let other = try backdated(original, on: Int(source.day), copying: key, lag: lag) {
             twins[other] = Finding(
                 detector: .twin, value: 1 / factor, source: key.device, lagDays: -lag)
             return
         }
-        twins[key] = Finding(
-            detector: .twin, value: factor, source: Int(source.device), lagDays: lag)
+        twins[key] = Finding(detector: .twin, value: factor, source: original, lagDays: lag)
     }
 
-    private mutating func checkEcho(_ copy: Int, of source: Int, lag: Int, over days: Range<Int>) {
+    private mutating func checkEcho(_ copy: Int, of source: Int, lag: Int, over days: Range<Int>)
+        throws
+    {
         let isPossibleWeather: Bool =
             lag < Self.echoDays
-            && devices[copy].facts.position.kilometres(to: devices[source].facts.position)
+            && fleet.facts[copy].position.kilometres(to: fleet.facts[source].position)
                 <= Self.echoKilometres
         guard !isPossibleWeather else { return }
         let key: Key = Key(device: copy, firstDay: days.lowerBound)
         let known: Finding? = echoes[key]
         guard known?.source != source || known?.lagDays != lag else { return }
-        let series: DailySeries = devices[copy].daily
-        guard
-            let correlation = series.correlation(with: devices[source].daily, over: days, lag: lag),
+        // The test for a weekly rhythm looks beyond the quarter.
+        let series: DailySeries = try fleet.daily(
+            of: copy, over: days.lowerBound - 7..<days.upperBound)
+        let sourceSeries: DailySeries = try fleet.daily(
+            of: source, over: days.lowerBound - lag..<days.upperBound - lag)
+        guard let correlation = series.correlation(with: sourceSeries, over: days, lag: lag),
             correlation >= 0.8, correlation > known?.value ?? 0, series[days].isEnough
         else { return }
         // A load with a weekly rhythm repeats itself, and resembles every other such load.
         guard series.correlation(with: series, over: days, lag: 7).map({ $0 < 0.5 }) != false else {
             return
         }
-        if let other = backdated(
+        if let other = try backdated(
             source, on: days.lowerBound + days.count / 2 - lag, copying: key, lag: lag)
         {
             echoes[other] = Finding(
@@ -110,11 +119,12 @@ struct CopyChecks {
     }
 
     /// The quarter of readings with earlier dates, if they were recorded later and so are the copy.
-    private func backdated(_ device: Int, on day: Int, copying key: Key, lag: Int) -> Key? {
+    private func backdated(_ device: Int, on day: Int, copying key: Key, lag: Int) throws -> Key? {
         let quarter: Quarter = .init(day: day)
         guard lag >= Self.echoDays, device != key.device,
-            let own = devices[device].recorded[quarter],
-            let other = devices[key.device].recorded[Quarter(day: key.firstDay)], own > other
+            let own = try fleet.meanEntry(of: device, in: quarter),
+            let other = try fleet.meanEntry(of: key.device, in: Quarter(day: key.firstDay)),
+            own > other
         else { return nil }
         return Key(device: device, firstDay: quarter.days.lowerBound)
     }

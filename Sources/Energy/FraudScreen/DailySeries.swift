@@ -1,7 +1,7 @@
 /// One value for each of a run of days. A day without a value is NaN.
 package struct DailySeries: Sendable {
     private(set) var firstDay: Int = 0
-    /// Single precision, since a year of 100,000 devices must fit into memory.
+    /// Single precision, which halves the space that a fleet needs.
     private(set) var values: [Float] = []
 
     package init() {}
@@ -18,6 +18,11 @@ package struct DailySeries: Sendable {
     }
 
     subscript(days: Range<Int>) -> DayValues { DayValues(days.map { self[$0] }) }
+
+    /// Unlike `==` on the values, it takes two missing days as equal.
+    func isIdentical(to other: DailySeries) -> Bool {
+        days == other.days && values.elementsEqual(other.values) { $0.bitPattern == $1.bitPattern }
+    }
 
     /// Adds to a day's value; a day without one counts from 0.
     package mutating func add(_ value: Double, on day: Int) {

@@ -51,6 +51,8 @@ package struct QuarterResult: Equatable, Sendable {
     /// The other owners’ devices that it was compared with.
     package internal(set) var neighbours: [Int] = []
     package internal(set) var hasIrradiance: Bool = false
+    /// Whether so many of its days count that it can be compared with the weather.
+    package internal(set) var hasEnoughDays: Bool = false
     var followsWeather: Bool = false
 
     package var verdict: Verdict {

@@ -10,14 +10,15 @@ struct OwnChecks {
     mutating func check(_ result: inout QuarterResult) {
         let values: DayValues = device.daily[result.quarter.days]
         guard values.isEnough else { return }
-        if let hours = device.hours[result.quarter], hours.excessShare >= 0.01 {
-            if let error = hours.clockErrorHours {
+        let summary: QuarterSummary? = device.quarters.first { $0.quarter == result.quarter }
+        if let excessShare = summary?.excessShare, excessShare >= 0.01 {
+            if let error = summary?.clockErrorHours {
                 // Such days are cut in the wrong places, so no other test can be trusted.
                 result.question = .clock(hours: Int(error.rounded()))
                 return
             }
             if device.facts.during(result.quarter.days).isOnGrid {
-                result.findings.append(Finding(detector: .night, value: hours.excessShare))
+                result.findings.append(Finding(detector: .night, value: excessShare))
             }
         }
         let shares: [Double] = device.sunShares(over: result.quarter.days).sorted(by: >)
@@ -34,7 +35,9 @@ struct OwnChecks {
         }
         earlierBrightness.append(brightness)
         let straight: Int = Self.longestStraightRun(in: values.all)
-        if straight >= 10, device.hasFineMeter(in: values) {
+        if straight >= 10,
+            device.facts.hasFineMeter(in: values, stepWattHours: device.stepWattHours)
+        {
             result.findings.append(Finding(detector: .flat, value: Double(straight)))
         }
     }

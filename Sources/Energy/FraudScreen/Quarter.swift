@@ -1,7 +1,7 @@
 import Primitives
 
 /// A calendar quarter. Days are counted from 1970-01-01.
-package struct Quarter: Hashable, Comparable, Sendable, CustomStringConvertible {
+package struct Quarter: Hashable, Comparable, Sendable, BitwiseCopyable, CustomStringConvertible {
     private let ordinal: UInt32
 
     package init(day: Int) {

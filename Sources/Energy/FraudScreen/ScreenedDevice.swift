@@ -26,6 +26,11 @@ package struct ScreenedDevice: Sendable {
         package func during(_ days: Range<Int>) -> Facts {
             asOf(day: Double(days.lowerBound + days.upperBound) / 2)
         }
+
+        /// Rounding makes a coarse meter's days look like copies, or like a straight line.
+        func hasFineMeter(in values: DayValues, stepWattHours: Double) -> Bool {
+            values.known.median * kilowatts * 1_000 >= 50 * stepWattHours
+        }
     }
 
     package let facts: Facts
@@ -35,17 +40,7 @@ package struct ScreenedDevice: Sendable {
     let spread: DailySeries
     /// The largest of 1, 10, 100 and 1,000 Wh that divides all readings.
     let stepWattHours: Double
-    let hours: [Quarter: HourProfile]
-    /// The mean ledger entry of each quarter's readings; empty for files.
-    var recorded: [Quarter: Double] = [:]
-
-    /// Whether so many days of a quarter count that it can be compared with the weather.
-    package func hasEnoughDays(in quarter: Quarter) -> Bool { daily[quarter.days].isEnough }
-
-    /// Rounding makes a coarse meter's days look like copies, or like a straight line.
-    func hasFineMeter(in values: DayValues) -> Bool {
-        values.known.median * facts.kilowatts * 1_000 >= 50 * stepWattHours
-    }
+    let quarters: [QuarterSummary]
 }
 
 /// Collects a device's readings, in any order, without keeping them.
@@ -108,9 +103,15 @@ package struct DeviceReadings: Sendable {
         for (days, energy) in longReadings where energy / watts >= Self.minimumYield {
             for day in days where spread[day].isNaN { spread.add(energy / watts, on: day) }
         }
+        let quarters: [QuarterSummary] = Set(hours.keys).union(entries.keys).map { quarter in
+            QuarterSummary(
+                quarter: quarter, meanEntry: entries[quarter].map { $0.sum / $0.count },
+                excessShare: hours[quarter]?.excessShare,
+                clockErrorHours: hours[quarter]?.clockErrorHours)
+        }
         defer { self = DeviceReadings(facts) }
         return ScreenedDevice(
             facts: facts, daily: wattHours, spread: spread, stepWattHours: Double(stepWattHours),
-            hours: hours, recorded: entries.mapValues { $0.sum / $0.count })
+            quarters: quarters)
     }
 }

@@ -20,7 +20,7 @@ struct DetectionTests {
     func table() throws {
         let fleet = try RealFleet("fleets/second")
         let devices = fleet.plants.map(\.screened)
-        let results = Screening(devices, irradiance: fleet.irradiance).results()
+        let results = try Screening.results(of: devices, irradiance: fleet.irradiance)
         let tested = results.filter { devices[$0.device].daily[$0.quarter.days].isEnough }
         let years = Dictionary(grouping: tested) {
             DeviceYear(device: $0.device, year: $0.quarter.year)
@@ -76,7 +76,7 @@ struct DetectionTests {
             // Of a fleet of ghosts, one is the case.
             let suspect = made.count > 1 ? real.count : device
             cases += 1
-            let isFound = Screening(devices, irradiance: irradiance).results().contains {
+            let isFound = try Screening.results(of: devices, irradiance: irradiance).contains {
                 $0.device == suspect && scene.days.overlaps($0.quarter.days)
                     && $0.verdict == .finding
             }

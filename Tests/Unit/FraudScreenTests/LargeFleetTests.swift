@@ -38,10 +38,10 @@ struct LargeFleetTests {
     @Test(
         "Chance accuses at most one device in a hundred",
         arguments: isLarge ? [10_000, 100_000] : [100])
-    func falseAlarms(count: Int) {
+    func falseAlarms(count: Int) throws {
         let devices = fleet(of: count)
         var results: [QuarterResult] = []
-        let time = ContinuousClock().measure { results = Screening(devices).results() }
+        let time = try ContinuousClock().measure { results = try Screening.results(of: devices) }
         let accused = Set(results.filter { $0.verdict == .finding }.map(\.device))
         let detectors = Dictionary(grouping: results.flatMap(\.findings), by: \.detector.rawValue)
             .mapValues(\.count)

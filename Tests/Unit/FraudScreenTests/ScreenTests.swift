@@ -47,7 +47,8 @@ private struct Town {
 
     /// The last quarter of the first of some further plants.
     func result(_ added: Plant..., irradiance: [IrradiancePoint] = []) throws -> QuarterResult {
-        let results = Screening((added + plants).map(\.screened), irradiance: irradiance).results()
+        let results = try Screening.results(
+            of: (added + plants).map(\.screened), irradiance: irradiance)
         return try #require(results.first { $0.device == 0 && $0.quarter.days == Self.days })
     }
 

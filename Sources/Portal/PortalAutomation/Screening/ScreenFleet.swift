@@ -1,5 +1,6 @@
 import Client
 import Ledger
+import Localization
 package import PortalCore
 package import Primitives
 import Wire
@@ -24,12 +25,30 @@ package struct ScreenFleet: Chore {
         repeat {
             let begun: Timestamp = context.clock.now
             let logSize: UInt64 = try await context.client.get(.status).logSize
-            try await children.run(ScreenTask())
+            try await runTask()
             try await store.finishScreen(
                 begun: begun, seconds: max(context.clock.seconds, begun.rawValue) - begun.rawValue,
                 logSize: logSize, requests: last.requests)
             last = try await store.screenRun()
         } while last.isRequested
+    }
+
+    /// Replaces the runner's description of a crash, which is about an uploaded file.
+    private func runTask() async throws {
+        let task: ScreenTask = .init()
+        do {
+            try await children.run(task)
+        } catch let crash as ChildRunner.Crash {
+            let cause: Phrase =
+                crash.isOutOfTime
+                ? Phrase(
+                    "The screen did not finish within {minutes} minutes.",
+                    ["minutes": task.processorSeconds / 60])
+                : Phrase(
+                    "The screen did not finish within {size} GB of memory.",
+                    ["size": ChildRequest.memoryBytes >> 30])
+            throw ClientFailure.failed(cause)
+        }
     }
 
     private func isDue(after last: ScreenRun, at now: Timestamp) async throws -> Bool {

@@ -16,20 +16,23 @@ package struct ScreenTask: ChildTask {
         let store: PortalStore = try PortalContext(folder: folder, client: client).store
         var fleet: ScreenedFleet = ScreenedFleet()
         try await fleet.load(from: client)
-        let devices: [ScreenedDevice] = fleet.finish()
+        let devices: StoredFleet = try fleet.finish()
         let points: [IrradiancePoint] = IrradiancePoint.all(try await store.irradiance())
-        let results: [Int: [QuarterResult]] = Dictionary(
-            grouping: Screening(devices, irradiance: points).results(), by: \.device)
-        let screened: [Int] = results.keys.sorted()
-        for batch in screened.batched(upTo: Self.devicesPerTransaction) {
-            try await store.save(
-                batch.compactMap { index in
-                    ScreenReport(results[index] ?? [], among: devices, names: fleet.names).map {
-                        (fleet.ids[index], AccountID(UInt64(devices[index].facts.owner)), $0)
-                    }
-                })
+        var screening: Screening = try .init(devices, irradiance: points)
+        var screened: [DeviceID] = []
+        var batch: [(device: DeviceID, owner: AccountID, report: ScreenReport)] = []
+        while let quarters = try screening.nextDevice() {
+            guard let index = quarters.first?.device,
+                let report = try ScreenReport(quarters, among: devices, names: fleet.names)
+            else { continue }
+            screened.append(fleet.ids[index])
+            batch.append((fleet.ids[index], AccountID(UInt64(devices.facts[index].owner)), report))
+            guard batch.count == Self.devicesPerTransaction else { continue }
+            try await store.save(batch)
+            batch.removeAll()
         }
-        try await store.forgetScreenReports(except: screened.map { fleet.ids[$0] })
+        try await store.save(batch)
+        try await store.forgetScreenReports(except: screened)
         return NoOutput()
     }
 }
@@ -38,24 +41,28 @@ extension ScreenReport {
     private static let kilometresPerDegree: Double = 111.2
 
     /// - Parameter quarters: the results of one device, oldest first.
-    fileprivate init?(_ quarters: [QuarterResult], among devices: [ScreenedDevice], names: [String])
+    fileprivate init?(_ quarters: [QuarterResult], among devices: StoredFleet, names: [String])
+        throws
     {
         // The latest quarter that a reviewer has a reason to look at, or else that says the most.
         let shown: QuarterResult? =
             quarters.last { !$0.findings.isEmpty } ?? quarters.last { $0.question != nil }
-            ?? quarters.last { devices[$0.device].hasEnoughDays(in: $0.quarter) } ?? quarters.last
+            ?? quarters.last(where: \.hasEnoughDays) ?? quarters.last
         guard let shown else { return nil }
-        let device: ScreenedDevice = devices[shown.device]
+        let facts: ScreenedDevice.Facts = devices.facts[shown.device]
         let days: Range<Int> = shown.quarter.days
         self.init(start: Timestamp(UInt64(days.lowerBound) * Timestamp.secondsPerDay))
         followsWeather = shown.verdict == .followsWeather
-        findings = quarters.flatMap { Self.findings(of: $0, device, names) }
+        findings = quarters.flatMap { Self.findings(of: $0, facts, names) }
         guard !findings.isEmpty || !shown.neighbours.isEmpty else { return }
-        let others: [ScreenedDevice] = shown.neighbours.map { devices[$0] }
-        own = days.map { Self.wattHours(median: [device.daily[$0]]) }
-        around = days.map { day in Self.wattHours(median: others.map { $0.daily[day] }) }
-        let here: Position = device.facts.position
-        neighbours = others.map(\.facts.position).map { there in
+        let daily: DailySeries = try devices.daily(of: shown.device, over: days)
+        let others: [DailySeries] = try shown.neighbours.map {
+            try devices.daily(of: $0, over: days)
+        }
+        own = days.map { Self.wattHours(median: [daily[$0]]) }
+        around = days.map { day in Self.wattHours(median: others.map { $0[day] }) }
+        let here: Position = facts.position
+        neighbours = shown.neighbours.map { devices.facts[$0].position }.map { there in
             let east: Double =
                 remainder(there.longitude - here.longitude, 360) * cos(here.latitude * .pi / 180)
             return Neighbour(
@@ -65,7 +72,7 @@ extension ScreenReport {
     }
 
     private static func findings(
-        of result: QuarterResult, _ device: ScreenedDevice, _ names: [String]
+        of result: QuarterResult, _ facts: ScreenedDevice.Facts, _ names: [String]
     )
         -> [Finding]
     {
@@ -77,7 +84,7 @@ extension ScreenReport {
         let found: [Finding] = result.findings.map {
             Finding(
                 quarter: quarter, detector: $0.detector.rawValue,
-                sentence: $0.sentence(kilowatts: device.facts.kilowatts) { names[$0] })
+                sentence: $0.sentence(kilowatts: facts.kilowatts) { names[$0] })
         }
         return found + [question].compactMap(\.self)
     }

@@ -10,6 +10,8 @@ package struct ChildRunner: Sendable {
     /// The child ended without an answer, most likely at one of its limits.
     package struct Crash: Error {
         package let problem: ImportProblem
+        /// False if it probably ran out of memory.
+        package let isOutOfTime: Bool
     }
 
     private static let outputLimit: Int = 4 * 1_024 * 1_024
@@ -45,17 +47,20 @@ package struct ChildRunner: Sendable {
         try Task.checkCancellation()
         // A service manager or a terminal signals the whole group when it stops the node.
         guard result.status != .signaled(SIGTERM), result.status != .signaled(SIGINT) else {
-            throw ClientFailure.failed("the file's reader was stopped")
+            throw ClientFailure.failed("the portal's worker was stopped")
         }
+        let isOutOfTime: Bool = result.status == .signaled(SIGXCPU)
         let cause: Phrase =
-            result.status == .signaled(SIGXCPU)
+            isOutOfTime
             ? Phrase(
                 "The file could not be read within {minutes} minutes.",
                 ["minutes": task.processorSeconds / 60])
             : Phrase(
                 "The file could not be read within {size} GB of memory.",
                 ["size": ChildRequest.memoryBytes >> 30])
-        throw Crash(problem: ImportProblem(cause, Phrase("Split it, or save it as CSV.")))
+        throw Crash(
+            problem: ImportProblem(cause, Phrase("Split it, or save it as CSV.")),
+            isOutOfTime: isOutOfTime)
     }
 
     private func execute(_ task: some ChildTask) async throws -> (Data, TerminationStatus) {
@@ -73,7 +78,7 @@ package struct ChildRunner: Sendable {
             return (Data(result.standardOutput), result.terminationStatus)
         } catch let error as SubprocessError {
             try Task.checkCancellation()
-            throw ClientFailure.failed("the file's reader could not be run: \(error)")
+            throw ClientFailure.failed("the portal's worker could not be run: \(error)")
         }
     }
 }

@@ -50,30 +50,37 @@ struct ScreenCommand: AsyncParsableCommand {
             var bar: ProgressBar = ProgressBar("Reading", isShown: true)
             try await fleet.load(from: member.client) { bar.show(UInt64($0), of: UInt64($1)) }
         }
-        let screened: [ScreenedDevice] = fleet.finish()
+        let screened: StoredFleet = try fleet.finish()
         var bar: ProgressBar = ProgressBar("Screening", isShown: true)
-        let results: [QuarterResult] = Screening(screened, irradiance: points).results {
+        var screening: Screening = try .init(screened, irradiance: points) {
             bar.show(UInt64($0), of: UInt64($1))
         }
-        Output.buffered {
+        var verdicts: [QuarterResult.Verdict: Int] = [:]
+        var served: Int = 0
+        try Output.buffered {
             if csv { Output.text("device,quarter,detector,value,sentence\n") }
-            for result in results { show(result, of: screened[result.device], fleet.names) }
+            while let results = try screening.nextDevice() {
+                for result in results {
+                    show(result, of: screened.facts[result.device], fleet.names)
+                    verdicts[result.verdict, default: 0] += 1
+                }
+                if results.contains(where: \.hasIrradiance) { served += 1 }
+            }
         }
         if !points.isEmpty {
-            let served: Int = Set(results.filter(\.hasIrradiance).map(\.device)).count
             Output.note(
                 "The irradiance matches the place and the days of "
-                    + "\(served) of \(screened.count.counted("device"))."
+                    + "\(served) of \(fleet.names.count.counted("device"))."
             )
         }
-        Output.note(Self.summary(of: results, devices: screened.count))
+        Output.note(Self.summary(of: verdicts, devices: fleet.names.count))
     }
 
     /// Questions go to standard error, so that the output has findings only.
-    private func show(_ result: QuarterResult, of device: ScreenedDevice, _ names: [String]) {
+    private func show(_ result: QuarterResult, of facts: ScreenedDevice.Facts, _ names: [String]) {
         let name: String = names[result.device]
         for finding in result.findings {
-            let sentence: String = finding.sentence(kilowatts: device.facts.kilowatts) { names[$0] }
+            let sentence: String = finding.sentence(kilowatts: facts.kilowatts) { names[$0] }
                 .description
             let value: String = String(format: "%.3f", finding.value)
             let detector: String = finding.detector.rawValue
@@ -96,12 +103,11 @@ struct ScreenCommand: AsyncParsableCommand {
         }
     }
 
-    private static func summary(of results: [QuarterResult], devices: Int) -> String {
-        func count(_ verdict: QuarterResult.Verdict) -> Int {
-            results.count { $0.verdict == verdict }
-        }
+    private static func summary(of verdicts: [QuarterResult.Verdict: Int], devices: Int) -> String {
+        func count(_ verdict: QuarterResult.Verdict) -> Int { verdicts[verdict, default: 0] }
+        let quarters: Int = verdicts.values.reduce(0, +)
         return """
-            \(devices.counted("device")), \(results.count.counted("quarter")): \
+            \(devices.counted("device")), \(quarters.counted("quarter")): \
             \(count(.finding)) with a finding, \
             \(count(.followsWeather)) following the weather, \(count(.untested)) untested.
             """

@@ -73,13 +73,13 @@ enum Output {
     static func text(_ text: String) { bytes(Array(text.utf8)) }
 
     /// Writes all that `body` prints at once, since a write for each of a million rows is slow.
-    static func buffered(_ body: () -> Void) {
+    static func buffered(_ body: () throws -> Void) rethrows {
         let (buffer, outer) = (Buffer(), redirection)
         let collecting = Redirection { bytes, isError in
             guard isError else { return buffer.bytes.withLock { $0 += bytes } }
             $redirection.withValue(outer) { error(String(decoding: bytes, as: UTF8.self)) }
         }
-        $redirection.withValue(collecting, operation: body)
+        try $redirection.withValue(collecting, operation: body)
         let collected = buffer.bytes.withLock { $0 }
         if !collected.isEmpty { bytes(collected) }
     }

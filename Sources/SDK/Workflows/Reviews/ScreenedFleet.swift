@@ -9,18 +9,27 @@ package import Wire
 
 /// Collects the devices and readings that the screen checks.
 package struct ScreenedFleet {
-    /// The devices whose whole history is in memory at once.
+    /// The limits on the devices whose readings are in memory at once.
     private static let devicesPerRequest: Int = 100
+    private static let readingsPerRequest: UInt64 = 200_000
 
     package private(set) var names: [String] = []
     /// Empty unless the devices are a node's.
     package private(set) var ids: [DeviceID] = []
     private var devices: [DeviceReadings] = []
+    /// The first of `devices`, which have all their readings.
+    private let stored: StoredFleet = .init(store: ScratchFile())
 
     package init() {}
 
-    package mutating func finish() -> [ScreenedDevice] {
-        devices.indices.map { devices[$0].finish() }
+    package mutating func finish() throws -> StoredFleet {
+        try storeDevices(before: devices.count)
+        return stored
+    }
+
+    /// Moves the readings of these devices out of memory. They take no further readings.
+    private mutating func storeDevices(before end: Int) throws {
+        for index in stored.indices.upperBound..<end { try stored.append(devices[index].finish()) }
     }
 
     /// - Parameter revisions: the latest first.
@@ -57,6 +66,7 @@ package struct ScreenedFleet {
     package mutating func load(from client: NodeClient, progress: (Int, Int) -> Void = { _, _ in })
         async throws
     {
+        var readingCounts: [UInt64] = []
         try await client.forEach(.devices()) { device in
             guard let details = device.details, device.readCount > 0 else { return true }
             var revisions: [V1.Device] = []
@@ -67,9 +77,10 @@ package struct ScreenedFleet {
                 device.id.description, details,
                 owner: Int(truncatingIfNeeded: device.owner.rawValue), revisions: revisions)
             ids.append(device.id)
+            readingCounts.append(device.readCount)
             return true
         }
-        for batch in Array(ids.indices).batched(upTo: Self.devicesPerRequest) {
+        for batch in Self.batches(of: readingCounts) {
             let periods: [DevicePeriod] = batch.map {
                 DevicePeriod(ids[$0], from: Timestamp(0), to: .maximum)
             }
@@ -84,9 +95,28 @@ package struct ScreenedFleet {
                     devices[index].add(
                         wattHours: row.energy.rawValue, in: seconds, entry: reading.entry.rawValue)
                 }
+                try storeDevices(before: index + 1)
                 progress(index + 1, ids.count)
             }
         }
+    }
+
+    /// The devices of each request. A device with more readings than the limit has its own.
+    private static func batches(of readingCounts: [UInt64]) -> [Range<Int>] {
+        var batches: [Range<Int>] = []
+        var readings: UInt64 = 0
+        for (index, count) in readingCounts.enumerated() {
+            readings += count
+            if let last = batches.last, last.count < devicesPerRequest,
+                readings <= readingsPerRequest
+            {
+                batches[batches.count - 1] = last.lowerBound..<index + 1
+            } else {
+                batches.append(index..<index + 1)
+                readings = count
+            }
+        }
+        return batches
     }
 }
 
