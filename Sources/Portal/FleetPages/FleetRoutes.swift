@@ -13,6 +13,7 @@ package struct FleetRoutes: Sendable {
     private let connections: ConnectionService
     private let summaries: ReadSummaries
     private let scheduler: Scheduler
+    private let meters: MeterRequests = .init()
 
     package init(jobs: JobService, connections: ConnectionService, scheduler: Scheduler) {
         self.scheduler = scheduler
@@ -48,12 +49,22 @@ package struct FleetRoutes: Sendable {
         router.post(.devices) { try await DevicesPage(visit: $0).register($0.values) }
         router.get(.closeDevices) { _ in .redirect(.devices) }
         router.post(.closeDevices) { try await DeviceClosing(visit: $0).close($0.values) }
-        router.get(.device.route) {
-            try await DevicePage(visit: $0, jobs: jobs).page($0.id, notice: $0.form.notice)
+        router.get(.device.route) { visit in
+            guard visit.values.filled(AttestedMeter.codeName) == nil else {
+                return try await devicePage(visit).meter.page(visit.id, visit.form)
+            }
+            return try await devicePage(visit).page(visit.id, notice: visit.form.notice)
         }
-        router.post(.device.route) {
-            try await DevicePage(visit: $0, jobs: jobs).change($0.id, $0.values)
+        router.post(.device.route) { visit in
+            guard visit.values.filled(AttestedMeter.codeName) == nil else {
+                return try await devicePage(visit).meter.confirm(visit.id, visit.values)
+            }
+            return try await devicePage(visit).change(visit.id, visit.values)
         }
+    }
+
+    private func devicePage(_ visit: Visit) -> DevicePage {
+        DevicePage(visit: visit, jobs: jobs, meters: meters)
     }
 
     private func addUploads(to router: PageRouter) {

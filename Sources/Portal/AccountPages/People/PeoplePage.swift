@@ -29,6 +29,11 @@ struct PeoplePage: VisitorPage {
                 Phrase("Only administrators can do that"),
                 tr("Ask an administrator of your account."), .forbidden)
         }
+        if values["do"] == AccountErasure.name {
+            return try await AccountErasure(visit: visit).perform(values) {
+                try await page(notice: $0)
+            }
+        }
         switch PeopleForm(values) {
         case .invalid(let field, let problem):
             return try await page(values, problems: [field: problem.localized])

@@ -99,7 +99,8 @@ struct PeopleView {
             tr("Create an API token"), isOpen: problems["program"] != nil,
             .note(tr("With a token, your own system can send readings or transfer certificates."))
                 + .form(.people, tr("Create token"), isPrimary: false, fields))
-        return delegate + token + .folded(tr("Require two-factor login"), codeRule)
+        let codes: HTML = .folded(tr("Require two-factor login"), codeRule)
+        return delegate + token + codes + AccountErasure.form
     }
 
     private var codeRule: HTML {

@@ -111,6 +111,7 @@ enum PrivacyView {
                 keys. Your name stays in the account’s activity.
                 """,
                 link: .people),
+            tr("An administrator erases the account’s profile under <a>People</a>.", link: .people),
             tr(
                 """
                 For logs and backups, <a>contact the operator</a>. Nothing on the public ledger \

@@ -1,5 +1,6 @@
 import Client
 import FormData
+import Ledger
 import Localization
 import Markup
 import PortalCore
@@ -11,15 +12,21 @@ import Wire
 struct DeviceForms {
     /// The values of the field `do`.
     enum Form: String {
-        case change, meter, close
+        case change, meter, attestedMeter, close, sell
 
         /// The field beside which the ledger's refusal appears.
         var mainField: String {
             switch self {
             case .change: "effective"
-            case .meter: "meter"
+            case .meter, .attestedMeter: "meter"
             case .close: "end"
+            case .sell: "buyer"
             }
+        }
+
+        func field(for reason: FailureReason) -> String {
+            if reason.code == .commissionedInFuture { return "commissioningDate" }
+            return self == .sell && reason.code == .effectiveDateInvalid ? "soldOn" : mainField
         }
     }
 
@@ -36,12 +43,19 @@ struct DeviceForms {
     var html: HTML {
         let serial = HTML.FormField(
             "meter", tr("Meter’s serial number"), hint: tr("Only a hash of it is published."))
+        // Only the ledger's refusal shows that the device is in an attested pool.
+        let isAttested: Bool = problems["at"] != nil || values["do"] == Form.attestedMeter.rawValue
         let meter = HTML.card(
             tr("A new meter"), note: tr("Its counter restarts."),
-            form(.meter, tr("Record new meter"), [serial]))
+            isAttested
+                ? form(.attestedMeter, tr("Continue"), [serial] + AttestedMeter.fields)
+                : form(.meter, tr("Record new meter"), [serial]))
+        let sale: HTML = .folded(
+            tr("Sell this device"), isOpen: values["do"] == Form.sell.rawValue,
+            form(.sell, tr("Sell device…"), DeviceSale.sellerFields))
         let close = HTML.card(
             tr("End of service"), note: tr("Later readings will be refused."),
-            form(.close, tr("Close device…"), [Self.end]))
+            form(.close, tr("Close device…"), [Self.end]) + sale)
         let isMetered = model.device.dataSource != .paymentEvent
         return .split(
             revision, aside: "<div class=\"stack\">\(isMetered ? meter : .empty)\(close)</div>")
@@ -73,8 +87,9 @@ struct DeviceForms {
     }
 
     private func form(_ form: Form, _ button: HTML, _ fields: [HTML.FormField]) -> HTML {
-        .form(
+        let number: HTML = form == .sell ? .formNumber : .empty
+        return .form(
             .device(model.device.id), button, isPrimary: form == .change,
-            .hidden("do", form.rawValue) + values.html(fields, problems))
+            number + .hidden("do", form.rawValue) + values.html(fields, problems))
     }
 }

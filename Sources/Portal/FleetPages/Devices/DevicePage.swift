@@ -38,6 +38,9 @@ struct DevicePage: VisitorPage {
 
     let visit: Visit
     let jobs: JobService
+    let meters: MeterRequests
+
+    var meter: AttestedMeter { AttestedMeter(visit: visit, requests: meters) }
 
     static var unknown: PortalAnswer {
         .problem(
@@ -79,10 +82,11 @@ struct DevicePage: VisitorPage {
         }
         model.promises = try await client.all(.promises(of: id))
         model.months = try await client.page(.months(of: id), limit: Self.recentMonths).items
-        model.accounts = try await client.names(
-            of: [model.device.owner] + model.promises.map(\.buyer))
+        let parties: [AccountID] = [model.device.owner, model.device.buyer].compactMap(\.self)
+        model.accounts = try await client.names(of: parties + model.promises.map(\.buyer))
+        let notices: HTML = notice + meter.notice(for: model)
         return .page(
-            DeviceView(model: model, values: values, problems: problems, notice: notice).page)
+            DeviceView(model: model, values: values, problems: problems, notice: notices).page)
     }
 
     // MARK: Changes
@@ -100,19 +104,22 @@ struct DevicePage: VisitorPage {
             return try await values["do"] == "erase" ? erase(model, values) : page(text)
         }
         do {
-            if let question = try await submit(form, values, model) { return question }
+            if let answer = try await submit(form, values, model) { return answer }
         } catch let problem as RowProblem {
             return try await page(
                 text, values,
                 problems: [problem.column ?? form.mainField: problem.message.localized])
         } catch ClientFailure.refused(let reason) {
-            let field = reason.code == .commissionedInFuture ? "commissioningDate" : form.mainField
+            if form == .meter, reason.code == .deviceAssigned {
+                return try await page(text, values, problems: ["at": AttestedMeter.need.localized])
+            }
+            let field: String = form.field(for: reason)
             return try await page(text, values, problems: [field: reason.localized])
         }
         return try await page(text, notice: .done(tr("The change is recorded.")))
     }
 
-    /// - Returns: a request for confirmation, if nothing was signed yet.
+    /// - Returns: a request for confirmation, or another page than the usual result.
     private func submit(
         _ form: DeviceForms.Form, _ values: FormValues, _ model: DeviceModel
     ) async throws -> PortalAnswer? {
@@ -129,6 +136,13 @@ struct DevicePage: VisitorPage {
                 return question
             }
             try await editor.replaceMeter(of: id, by: hash)
+        case .attestedMeter:
+            try meter.request(model, values)
+            return try await page(id.description)
+        case .sell:
+            return try await DeviceSale(visit: visit).sell(model, values) {
+                try await page(id.description, notice: $0)
+            }
         case .change:
             let start = try DeviceFields.start(form.mainField, values, now: model.now)
             let question: PortalAnswer? = try await question(about: id, values) {

@@ -26,7 +26,7 @@ struct DeviceView {
         let refusals = hasForms ? [] : problems.values.sorted().map { HTML.notice(HTML($0), .bad) }
         let sections: [HTML] = [
             notice, "\(refusals)", suspension, waiting,
-            isActive ? .empty : .notice(tr("This device is closed."), .neutral),
+            isActive ? .empty : .notice(closure, .neutral),
             scheduled, "\(model.promises.map(promise))", weakMonths,
             model.months.isEmpty ? facts : .split(chart, aside: facts),
             hasForms ? DeviceForms(model: model, values: values, problems: problems).html : .empty,
@@ -38,6 +38,17 @@ struct DeviceView {
             subtitle: "\(user: model.accounts[device.owner]) · \(number)",
             actions: .linkButton("/devices/\(number)", tr("Public page and readings")),
             hasProblems: !problems.isEmpty, body: "\(sections)")
+    }
+
+    private var closure: HTML {
+        guard let buyer = device.buyer else { return tr("This device is closed.") }
+        if let successor = device.successor {
+            let link: HTML = .link("/devices/\(successor)", HTML(successor.description))
+            return tr("The device was sold, and continues as {id}.", ["id": link])
+        }
+        return tr(
+            "Sold to {buyer}. Ask the buyer to take over {device}, under Devices.",
+            ["buyer": HTML(user: model.accounts[buyer]), "device": device.id.description])
     }
 
     private var withdrawal: HTML {

@@ -66,6 +66,10 @@ struct DevicesPage: VisitorPage {
     }
 
     func register(_ values: FormValues) async throws -> PortalAnswer {
+        if values["do"] == DeviceSale.takeOverName {
+            let form: FormState = try await DeviceSale(visit: visit).takeOver(values)
+            return try await page(form.values, problems: form.problems, notice: form.notice)
+        }
         let missing = ["deviceDescription", "offTaker"].filter { values[$0].isEmpty }
         guard missing.isEmpty else {
             let problems = missing.map { ($0, Phrase("Please choose.").localized) }

@@ -62,7 +62,8 @@ struct DevicesView {
             ["name": HTML(user: list.owners.first?.name ?? "")], link: .clients)
         return .card(
             tr("Register a device"), note: list.owners.count > 1 ? owner : .empty, id: "more",
-            .form(.devices, tr("Register device"), fields))
+            .form(.devices, tr("Register device"), fields)
+                + DeviceSale.takeOverForm(values, problems))
     }
 
     private var upload: HTML {

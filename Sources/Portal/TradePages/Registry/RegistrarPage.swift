@@ -11,7 +11,7 @@ import Primitives
 import Wire
 import Workflows
 
-/// Handles a registrar's records of what the registry has issued, refused or retired.
+/// Handles a registrar's records of what the registry has issued, refused, cancelled or retired.
 struct RegistrarPage: VisitorPage {
     let visit: Visit
 
@@ -19,7 +19,21 @@ struct RegistrarPage: VisitorPage {
         guard let model = try await RegistrarModel(trading, form.values) else {
             return .page(RegistrarView.forbidden)
         }
+        var form: FormState = form
+        if let typed = form.values.filled(RegistrarView.cancelledName) {
+            let range: DRECRange? = DRECRange(typed.filter { !$0.isWhitespace })
+            if let range, try await isIssued(range) {
+                return try await page(of: range.shortName, FormState(values: form.values))
+            }
+            form.problems[RegistrarView.cancelledName] =
+                Phrase("The registry has not issued these certificates.").localized
+        }
         return .page(RegistrarView(model: model, form: form).page)
+    }
+
+    private func isIssued(_ range: DRECRange) async throws -> Bool {
+        guard range.eacs != nil else { return false }
+        return try await client.find(.eac(range))?.verified?.certificates.first?.issued != nil
     }
 
     /// - Parameter id: whole certificates, such as `EAC104-2026-1..4`.
@@ -59,7 +73,8 @@ struct RegistrarPage: VisitorPage {
                 var document = try file.flatMap {
                     $0.size > 0 ? Digest.sha256(try KeyFile.readFile($0.path)) : nil
                 }
-                if document == nil {
+                // An attached document is about the issuance or the retirement.
+                if document == nil, values["do"] != RegistryDecision.Kind.cancelled.rawValue {
                     document = try await attached(to: DRECRange(values["which"]))?.files.first?.hash
                 }
                 return try await record(id, values, document)
@@ -87,6 +102,7 @@ struct RegistrarPage: VisitorPage {
                 return try await page(of: id, form)
             }
             let notice = try await once(values) {
+                try await trading.requireIssuedIfCancelled(decision)
                 var signer = signer
                 signer.isConfirmed = values["accept"] == "yes"
                 _ = try await signer.submit(action, channel: .web)

@@ -1,4 +1,5 @@
 import Client
+import FormData
 import HTTPTypes
 import LedgerSchema
 import Localization
@@ -10,6 +11,9 @@ import Workflows
 
 /// A registrar's open work.
 struct RegistrarView {
+    /// The field that finds issued certificates, which are not in the list.
+    static let cancelledName: String = "cancelled"
+
     let model: RegistrarModel
     var form = FormState()
 
@@ -46,7 +50,18 @@ struct RegistrarView {
                 tr("Needs attention"), columns, model.pending.items.flatMap(rows),
                 empty: tr("Nothing is pending.")))
         return PortalPage(
-            Phrase("Registry"), menu: .registry, body: form.notice + figures + list)
+            Phrase("Registry"), menu: .registry, hasProblems: form.hasProblems,
+            body: form.notice + figures + list + cancellation)
+    }
+
+    private var cancellation: HTML {
+        let field: HTML.FormField = .init(
+            Self.cancelledName, tr("Certificates"),
+            hint: tr("All that were recorded together, such as EAC104-2026-1..4."))
+        return .folded(
+            tr("The registry cancelled certificates"), isOpen: form.hasProblems,
+            .form(.registry, tr("Continue"), isQuestion: true, isPrimary: false, form.html([field]))
+        )
     }
 
     private func rows(_ run: V1.Certificate) -> [[HTML]] {

@@ -34,7 +34,16 @@ struct RegistryDecisionView {
             Phrase(verbatim: range.shortName), menu: .registry,
             actions: .linkButton("/drecs/\(range)", tr("Owner and readings")),
             hasProblems: form.hasProblems,
-            body: form.notice + .warning(parts) + attachment + (isIssued ? retirement : answer))
+            body: form.notice + .warning(parts) + forms)
+    }
+
+    /// A cancellation stands alone, so that it is not entered as a retirement by mistake.
+    private var forms: HTML {
+        guard isIssued else { return attachment + answer }
+        let isCancelling: Bool =
+            form.values.filled(RegistrarView.cancelledName) != nil
+            || form.values["do"] == RegistryDecision.Kind.cancelled.rawValue
+        return isCancelling ? cancellation : attachment + retirement
     }
 
     private var attachment: HTML {
@@ -78,6 +87,22 @@ struct RegistryDecisionView {
             html(.retired, tr("Record the retirement"), fields + confirmations))
     }
 
+    private var cancellation: HTML {
+        var file: HTML.FormField = document
+        file.isRequired = true
+        let fields: [HTML.FormField] = [
+            which(tr("All that were recorded together, such as EAC104-2026-1..4.")), file,
+        ]
+        let note: HTML = tr(
+            """
+            Their numbers end permanently, and so does a sale of them in escrow. The energy can \
+            then be corrected or requested again.
+            """)
+        return .card(
+            tr("The registry cancelled certificates"), note: note,
+            html(.cancelled, tr("Record the cancellation"), fields))
+    }
+
     /// Questions that appear only after a date or a number was doubted.
     private var confirmations: [HTML.FormField] {
         let answers = [
@@ -110,7 +135,7 @@ struct RegistryDecisionView {
             fields, of: kind.rawValue)
         return .form(
             .registryRequest(range.shortName), button, files: true,
-            isGrave: kind == .refused,
+            isGrave: [.refused, .cancelled].contains(kind),
             HTML.formNumber + .hidden("do", kind.rawValue) + fields)
     }
 }

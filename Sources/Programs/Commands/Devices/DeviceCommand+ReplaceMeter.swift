@@ -53,11 +53,8 @@ extension DeviceCommand {
             guard let meter, meterKey == nil else {
                 throw ValidationError("--at needs --meter, and takes no --meter-key")
             }
-            var action: ProtoReplaceMeter = ProtoReplaceMeter()
-            action.device = id.rawValue
-            action.at = time.rawValue
-            action.meterHash = try DeviceArguments.meterHash(meter)
-            action.firstCounter = firstWh
+            let action: ProtoReplaceMeter = try DeviceEditor.attestedMeter(
+                of: id, hash: DeviceArguments.meterHash(meter), at: time, firstWattHours: firstWh)
             try await signing.submit(
                 .replaceMeter(action), saying: "\(id) has a new meter from \(time)")
         }

@@ -1,9 +1,9 @@
 import ArgumentParser
 import Client
-import Foundation
 import Intake
 import Primitives
 import Wire
+import Workflows
 
 /// A sale takes a step by each party, so that nobody shares a key (L32).
 extension DeviceCommand {
@@ -25,10 +25,8 @@ extension DeviceCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            var action = ProtoCloseDevice()
-            action.device = id.rawValue
-            action.buyer = to.rawValue
-            action.effective = effective?.timestamp.rawValue ?? 0
+            let action: ProtoCloseDevice = DeviceEditor.sale(
+                of: id, to: to, from: effective?.timestamp)
             let buyer = try await signing.client.get(.account(to)).name
             try question.ask(
                 "\(id) is closed permanently, and its later energy belongs to \(buyer). "
@@ -61,23 +59,8 @@ extension DeviceCommand {
                 throw ValidationError("--external-id: that is not a valid id of a device")
             }
             let sold = try await signing.client.get(.device(id))
-            // The ledger would first object to the id and the meter, which the successor has.
-            if let successor = sold.successor {
-                throw ClientFailure.refused("\(id) was already taken over, as \(successor)")
-            }
-            guard let details = sold.details else {
-                throw ClientFailure.failed(
-                    "the node's device is not in a format that this program knows")
-            }
-            var registration = ProtoDeviceRegistration()
-            registration.externalIDHash = Data(
-                DeviceNaming.hash(of: name, owner: try signing.account()).bytes)
-            registration.details = details
-            // The profile is the seller's, who may erase it.
-            registration.details.profileRoot = Data()
-            registration.succeeds = id.rawValue
-            var action = ProtoRegisterDevices()
-            action.devices = [registration]
+            let action: ProtoRegisterDevices = try DeviceEditor.succession(
+                of: sold, named: name, by: signing.account())
             try await signing.submit(.registerDevices(action)) { (event: V1.DevicesRegistered) in
                 "\(event.first) (\(name)) takes over from \(id) at \(sold.effective), "
                     + "without its reservations"

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Client
-import Foundation
 import Primitives
 import Wire
+import Workflows
 
 extension RegistryCommand {
     struct Cancel: AsyncParsableCommand {
@@ -23,32 +23,15 @@ extension RegistryCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            var action = eacs.anchor
-            action.refused = true
-            action.document = Data(try EACArgument.hash(document).bytes)
-            try await requireIssued()
+            let decision: RegistryDecision = .init(
+                eacs.range, .cancelled(document: try EACArgument.hash(document)))
+            let trading: Trading = try signing.trading()
+            let action: ProtoTransactionBody.OneOf_Action = try trading.action(for: decision)
+            try await trading.requireIssuedIfCancelled(decision)
             try question.ask(
                 "The registry's numbers of \(eacs.amount) are cancelled, and the energy can be "
                     + "certified again.", mustBeAnswered: false)
-            try await signing.submit(.anchorCertificates(action), saying: "\(eacs.text) cancelled")
-        }
-
-        /// The ledger would take the cancellation of a mere request as its refusal.
-        private func requireIssued() async throws {
-            let first = eacs.range.series.name(of: eacs.first...eacs.first)
-            guard let range = DRECRange(first), let eac = try await signing.client.find(.eac(range))
-            else { return }
-            let run = eac.verified?.certificates.first
-            guard run?.number == nil else { return }
-            var reason =
-                run == nil
-                ? "\(first) has no registry number to cancel."
-                : "\(first) is only requested; drec registry refuse ends a request."
-            if let earlier = eac.verified?.cancellations?.first {
-                reason +=
-                    " Its number \(earlier.number) was already cancelled by entry \(earlier.entry)."
-            }
-            throw ClientFailure.refused(reason)
+            try await signing.submit(action, saying: "\(eacs.text) cancelled")
         }
     }
 }

@@ -218,21 +218,10 @@ struct EACArgument: ExpressibleByArgument {
         (self.range, self.eacs) = (range, eacs)
     }
 
-    var project: UInt64 { range.series.project.rawValue }
-    var vintage: UInt32 { range.series.vintage }
-    var first: UInt64 { eacs.lowerBound }
-    var last: UInt64 { eacs.upperBound }
     var text: String { range.shortName }
 
     /// `EAC104-2026-1..4, 4 MWh,`
     var amount: String { "\(text), \(eacs.count) MWh," }
-
-    var anchor: ProtoAnchorCertificates {
-        var action = ProtoAnchorCertificates()
-        (action.project, action.vintage) = (project, vintage)
-        (action.first, action.last) = (first, last)
-        return action
-    }
 
     static func hash(_ path: String) throws -> Digest {
         Digest.sha256(try KeyFile.readFile(path))

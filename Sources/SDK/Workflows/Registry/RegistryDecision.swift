@@ -1,3 +1,4 @@
+import Client
 import Foundation
 package import LedgerSchema
 package import Localization
@@ -11,12 +12,13 @@ package struct RegistryDecision: Equatable, Sendable {
     package enum Outcome: Equatable, Sendable {
         case issued(firstNumber: UInt64, block: String, day: Timestamp, document: Digest)
         case refused
+        case cancelled(document: Digest)
         case retired(id: String, day: Timestamp, document: Digest)
     }
 
     /// An outcome without its details.
     package enum Kind: String, Sendable {
-        case issued, refused, retired
+        case issued, refused, cancelled, retired
     }
 
     package let range: DRECRange
@@ -32,7 +34,7 @@ package struct RegistryDecision: Equatable, Sendable {
     ) throws(InvalidRequest) {
         var reader = RequestReader(text)
         let range = reader.wholeCertificates()
-        let day = kind == .refused ? nil : reader.day(.day)
+        let day = [.refused, .cancelled].contains(kind) ? nil : reader.day(.day)
         if kind != .refused, document == nil {
             reader.invalid.problems[.document] = Phrase(
                 "Choose the file that the registry gave you.")
@@ -40,6 +42,7 @@ package struct RegistryDecision: Equatable, Sendable {
         var outcome: Outcome?
         switch kind {
         case .refused: outcome = .refused
+        case .cancelled: outcome = document.map { .cancelled(document: $0) }
         case .issued:
             let number = reader.required(.serialNumber, Phrase("Enter a number, such as 501.")) {
                 UInt64(decimal: $0.filter { !$0.isWhitespace }).flatMap { $0 > 0 ? $0 : nil }
@@ -58,7 +61,7 @@ package struct RegistryDecision: Equatable, Sendable {
     fileprivate var day: Timestamp? {
         switch outcome {
         case .issued(_, _, let day, _), .retired(_, let day, _): day
-        case .refused: nil
+        case .refused, .cancelled: nil
         }
     }
 
@@ -83,6 +86,9 @@ extension Trading {
         (anchor.first, anchor.last) = (eacs.lowerBound, eacs.upperBound)
         switch decision.outcome {
         case .refused: anchor.refused = true
+        case .cancelled(let document):
+            anchor.refused = true
+            anchor.document = Data(document.bytes)
         case .issued(let number, let block, let day, let document):
             (anchor.number, anchor.block) = (number, block)
             (anchor.issued, anchor.document) = (day.rawValue, Data(document.bytes))
@@ -95,5 +101,28 @@ extension Trading {
                 })
         }
         return .anchorCertificates(anchor)
+    }
+
+    /// The ledger would take the cancellation of a mere request as its refusal.
+    package func requireIssuedIfCancelled(_ decision: RegistryDecision) async throws {
+        guard case .cancelled = decision.outcome, let eacs = decision.range.eacs else { return }
+        let first: String = decision.range.series.name(of: eacs.lowerBound...eacs.lowerBound)
+        guard let range = DRECRange(first), let eac = try await client.find(.eac(range))
+        else { return }
+        let run: V1.Certificate? = eac.verified?.certificates.first
+        guard run?.number == nil else { return }
+        var sentences: [Phrase] = [
+            run == nil
+                ? Phrase("{range} has no registry number to cancel.", ["range": first])
+                : Phrase("{range} is only requested. Record a refusal instead.", ["range": first])
+        ]
+        if let earlier = eac.verified?.cancellations?.first {
+            sentences.append(
+                Phrase(
+                    "Its number {number} was already cancelled by entry {entry}.",
+                    ["number": String(earlier.number), "entry": "\(earlier.entry)"]))
+        }
+        throw ClientFailure.refused(
+            Phrase(sentences: sentences), advice: run == nil ? nil : "Use drec registry refuse.")
     }
 }

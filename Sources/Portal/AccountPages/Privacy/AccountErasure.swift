@@ -1,0 +1,73 @@
+import Client
+import FormData
+import Ledger
+import LedgerSchema
+import Localization
+import Markup
+import PortalCore
+import PortalKit
+import Primitives
+
+/// Erases the private profile of the user's own account at all members.
+struct AccountErasure: VisitorPage {
+    /// The value of the form's field `do`.
+    static let name: String = "eraseProfile"
+
+    let visit: Visit
+
+    static var form: HTML {
+        let note: HTML = tr(
+            "Members may store a private profile of this account, such as its contact details.")
+        return .folded(
+            tr("Erase the account’s profile"),
+            .note(note) + .button(tr("Erase private data"), .people, ["do": name], isGrave: true))
+    }
+
+    /// - Parameter done: makes the page that shows a notice.
+    func perform(_ values: FormValues, done: (HTML) async throws -> PortalAnswer) async throws
+        -> PortalAnswer
+    {
+        // Members obey only the owner's own keys.
+        try require(visitor.isClient ? [] : .admin)
+        let roots: Set<Digest> = try await profileRoots()
+        guard !roots.isEmpty else {
+            return try await done(.notice(tr("This account has never had a profile."), .neutral))
+        }
+        guard ConfirmationPage.isConfirmed(values) else { return question(values) }
+        for root in roots {
+            try await client.eraseProfile(root: root, by: visitor.key)
+        }
+        return try await done(.done(tr("The private data is erased.")))
+    }
+
+    private func question(_ values: FormValues) -> PortalAnswer {
+        let sentence: HTML = tr(
+            """
+            The profile of {name} and its earlier versions are erased at all members, permanently. \
+            The account, its public name, its users and its devices stay.
+            """,
+            ["name": HTML(user: visitor.accountName)])
+        return ConfirmationPage.page(
+            sentence, values, to: .people, tr("Yes, erase the data"), place: .people,
+            title: Phrase("Erase private data?"), isGrave: true)
+    }
+
+    /// Members keep a profile that was replaced or withdrawn, so the history counts too.
+    private func profileRoots() async throws -> Set<Digest> {
+        let account: V1.Account = try await client.get(.account(visitor.own))
+        var roots: [Digest?] = [account.profileRoot]
+        if let entry = account.registeredByEntry,
+            case .registerAccount(let registration)? = try await client.find(.entry(entry))?.action
+        {
+            roots.append(registration.profileRoot)
+        }
+        let entries: [V1.Transaction] = try await client.all(
+            .transactions(account: account.id, action: .commitProfile))
+        for entry in entries {
+            guard let commit = entry.events.first(V1.ProfileCommitted.self), commit.device == nil
+            else { continue }
+            roots.append(commit.root)
+        }
+        return Set(roots.compactMap(\.self))
+    }
+}

@@ -1,0 +1,146 @@
+import Client
+import FormData
+import Intake
+import Ledger
+import Localization
+import Markup
+import PortalCore
+import PortalImports
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// The two steps in which a plant changes hands: its owner sells it, and the buyer takes it over.
+struct DeviceSale: VisitorPage {
+    let visit: Visit
+
+    // MARK: The seller
+
+    static var sellerFields: [HTML.FormField] {
+        [
+            .init("buyer", tr("Buyer"), hint: tr("A name, or a number such as A17.")),
+            .init(
+                "soldOn", tr("The buyer’s first day"), .input("date"),
+                hint: tr("If empty: from now on."), isRequired: false),
+        ]
+    }
+
+    /// Asks for confirmation, and then records the sale.
+    ///
+    /// - Parameter done: makes the page that shows a notice.
+    /// - Throws: `RowProblem` that names the field.
+    func sell(
+        _ model: DeviceModel, _ values: FormValues, done: (HTML) async throws -> PortalAnswer
+    ) async throws -> PortalAnswer {
+        try require(model.roles.intersection(.devices))
+        let buyer: AccountID
+        do {
+            buyer = try await client.account(called: values["buyer"])
+        } catch let unclear as UnclearName {
+            throw DeviceFields.problem("buyer", unclear.phrase)
+        }
+        let start: Timestamp? = try DeviceFields.start("soldOn", values, now: model.now)
+        if let start, start > model.now {
+            throw DeviceFields.problem(
+                "soldOn", Phrase("{day} is in the future.", ["day": CivilDay(start)]))
+        }
+        guard ConfirmationPage.isConfirmed(values) else {
+            return try await question(model, buyer: buyer, from: start ?? model.now, values)
+        }
+        let sale: ProtoCloseDevice = DeviceEditor.sale(of: model.device.id, to: buyer, from: start)
+        let seller: Signer = context.signer(model.device.owner, visitor.key)
+        let notice: HTML = try await once(values) {
+            _ = try await seller.submit(.closeDevice(sale), channel: .web)
+            return .done(tr("The change is recorded."))
+        }
+        return try await done(notice)
+    }
+
+    private func question(
+        _ model: DeviceModel, buyer: AccountID, from start: Timestamp, _ values: FormValues
+    ) async throws -> PortalAnswer {
+        let id: DeviceID = model.device.id
+        let names: AccountNames = try await client.names(of: [buyer])
+        let sentence: HTML = tr(
+            """
+            {device} is closed permanently, and its energy from {day} on belongs to {buyer} \
+            ({account}). Reservations and attested pools do not pass to the buyer.
+            """,
+            [
+                "device": HTML(user: model.name ?? id.description), "day": CivilDay(start),
+                "buyer": HTML(user: names[buyer]), "account": buyer.description,
+            ])
+        // A name could match another account by the time of the confirmation.
+        var fields: FormValues = values
+        fields.set([buyer.description], as: "buyer")
+        return ConfirmationPage.page(
+            sentence, fields, to: .device(id), tr("Yes, sell it"), place: .devices,
+            back: .device(id), isGrave: true)
+    }
+
+    // MARK: The buyer
+
+    /// The value of the field `do` in the buyer's form.
+    static let takeOverName: String = "takeOver"
+
+    static func takeOverForm(_ values: FormValues, _ problems: [String: String]) -> HTML {
+        let fields: [HTML.FormField] = [
+            .init("sold", tr("The seller’s device"), hint: tr("Its number, such as D5.")),
+            .init(
+                "ownName", tr("Device name"),
+                hint: tr("As in your files of readings. Never a person’s name or phone number.")),
+        ]
+        let note: HTML = tr(
+            "The seller first records the sale. You get a new device with the same details.")
+        let form: HTML = .form(
+            .devices, tr("Take it over"), isPrimary: false,
+            HTML.formNumber + .hidden("do", takeOverName) + values.html(fields, problems))
+        return .folded(
+            tr("Take over a device that you bought"), isOpen: values["do"] == takeOverName,
+            .note(note) + form)
+    }
+
+    /// - Returns: the notice, or the form with its problem.
+    func takeOver(_ values: FormValues) async throws -> FormState {
+        try require(.devices)
+        func problem(_ field: String, _ phrase: Phrase) -> FormState {
+            FormState(values: values, problems: [field: phrase.localized])
+        }
+        guard let id = DeviceID(argument: values["sold"].uppercased()),
+            let sold = try await client.find(.device(id))
+        else { return problem("sold", Phrase("No device has this number.")) }
+        guard let name = ExternalID(written: values["ownName"]) else {
+            return problem("ownName", Phrase("Use at most 64 letters, digits and hyphens."))
+        }
+        do {
+            let notice: HTML = try await once(values) {
+                try await register(after: sold, as: name, typed: values["ownName"])
+            }
+            return FormState(notice: notice)
+        } catch ClientFailure.refused(let reason) {
+            let isAboutName: Bool = reason.field?.contains("externalId") == true
+            return problem(isAboutName ? "ownName" : "sold", reason.phrase)
+        }
+    }
+
+    private func register(after sold: V1.Device, as name: ExternalID, typed: String) async throws
+        -> HTML
+    {
+        let action: ProtoRegisterDevices = try DeviceEditor.succession(
+            of: sold, named: name, by: visitor.account)
+        let receipt: FinalReceipt
+        do {
+            receipt = try await signed(.registerDevices(action))
+        } catch let failure as ClientFailure where !failure.isRefusal {
+            // The ledger may still record it.
+            try await store.remember([(name, typed)], of: visitor.account)
+            throw failure
+        }
+        try await store.remember([(name, typed)], of: visitor.account)
+        let label: HTML = .init(user: name.text)
+        let successor: DeviceID? = receipt.events.first(V1.DevicesRegistered.self)?.first
+        let link: HTML = successor.map { .link(.device($0), label) } ?? label
+        return .done(tr("{name} is registered.", ["name": link]))
+    }
+}
