@@ -84,15 +84,13 @@ struct AttestedMeter: VisitorPage {
             return .problem(Phrase("Nothing is pending here"), HTML(Self.ended), .notFound)
         }
         let names: AccountNames = try await client.names(of: [request.owner])
+        let first: HTML = "\(decimal: request.action.firstCounter.thousandth)"
         let facts: HTML = .facts([
             (tr("Device"), .link("/devices/\(id)", HTML(id.description))),
             (tr("Owner"), .account(request.owner, names)),
             (tr("Meter’s serial number"), HTML(user: request.serial)),
             (tr("Changed at (UTC)"), .minute(Timestamp(request.action.at))),
-            (
-                tr("The new meter’s first reading, kWh"),
-                "\(decimal: request.action.firstCounter.thousandth)"
-            ),
+            (tr("The new meter’s first reading, kWh"), first),
         ])
         let lead: HTML = .lead(
             tr("Confirm only if your own records agree. You sign this together with the owner."))

@@ -1,6 +1,6 @@
 import Client
 import Foundation
-package import FraudScreen
+import FraudScreen
 import Localization
 
 /// The screen's store: a temporary file that is already unlinked, so that no crash leaves it behind.
