@@ -54,7 +54,8 @@ package struct MessageWriter {
         bytes += content
     }
 
-    private mutating func varint(_ value: UInt64) {
+    /// A number without a tag, as a packed field has them.
+    package mutating func varint(_ value: UInt64) {
         var rest = value
         while rest >= 0x80 {
             bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)

@@ -188,7 +188,7 @@ struct HistoryTests {
             for end in bytes.indices {
                 #expect(bytes[..<end].withUnsafeBytes { PackedRows($0, columns: 3) } == nil)
             }
-            bytes[Int(dice.below(UInt64(bytes.count)))] ^= 1 << (width % 8)
+            bytes[Int(dice.next() % UInt64(bytes.count))] ^= 1 << (width % 8)
             #expect(bytes.withUnsafeBytes { PackedRows($0, columns: 3) } == nil)
         }
     }

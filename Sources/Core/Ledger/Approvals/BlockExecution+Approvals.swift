@@ -162,7 +162,7 @@ extension BlockExecution {
         intake: inout ReadIntake
     ) throws -> Bool {
         guard device.baseline.approval.meterChecked > 0, row.meterSignature == nil,
-            !intake.isEvidence, !revision.details.meterKey.isEmpty,
+            !intake.isEvidence, !revision.meterKey.isEmpty,
             try standing(ofReviewerOf: device, &intake) != .banned
         else { return false }
         guard let replaced = intake.replaced[device.id] else {

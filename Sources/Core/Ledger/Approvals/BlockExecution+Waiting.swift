@@ -111,9 +111,9 @@ extension BlockExecution {
             try standing(ofReviewerOf: device, &intake) == .active
         else { return false }
         let watts: UInt64? =
-            device.first === device.last
-            ? device.first.details.capacityWatts
-            : try state.device(device.id, at: window.start)?.value.details.capacityWatts
+            try device.isRevised
+            ? state.intakeRevision(of: device.id, at: window.start)?.value.capacityWatts
+            : device.first.capacityWatts
         return watts ?? .max <= approval.watts
     }
 

@@ -117,7 +117,7 @@ extension BlockExecution {
             intake.project == nil || intake.project == assignment.project
         else { throw Refusal(.windowOutsideAssignment, "start") }
         intake.project = assignment.project
-        if device.first !== device.last { try requireOneMeter(window) }
+        if device.isRevised { try requireOneMeter(window) }
     }
 
     /// What two meters counted is two readings, never shares by time (L26).

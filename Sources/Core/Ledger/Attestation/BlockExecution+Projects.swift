@@ -98,7 +98,7 @@ extension BlockExecution {
                 let (_, device) = try requireDevice(DeviceID(number), of: id, "")
                 if let target {
                     try checkEligible(device.details, target.project, target.programme)
-                    try requireMeasured(device.details, "")
+                    try requireMeasured(device.details.source, "")
                 }
                 try move(
                     DeviceID(number), by: action, toAttested: target?.project.kind == .attested)

@@ -15,8 +15,8 @@ extension BlockExecution {
     }
 
     /// Attested projects take no estimates from payments.
-    func requireMeasured(_ details: ProtoDeviceDetails, _ field: String) throws {
-        guard hasRules7, details.source == .paymentEvent else { return }
+    func requireMeasured(_ source: ProtoDataSource, _ field: String) throws {
+        guard hasRules7, source == .paymentEvent else { return }
         throw Refusal(
             .notEligible, field,
             "Energy derived from payments cannot be attested, or join a facility.")

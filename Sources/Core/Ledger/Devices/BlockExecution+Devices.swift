@@ -101,7 +101,7 @@ extension BlockExecution {
             try attestedAssignment(of: device, before: .max)?.end ?? 0 > effective
                 || state.baseline(of: device).facility != nil
         {
-            try requireMeasured(action.details, "details.source")
+            try requireMeasured(action.details.source, "details.source")
         }
         try addRevision(value, of: device, effective: effective)
     }

@@ -11,7 +11,7 @@ extension BlockExecution {
         let seconds = window.end.rawValue - window.start.rawValue
         let energy = window.energy.rawValue
         let limit = Ceiling.window(
-            capacity: Watts(revision.details.capacityWatts), seconds: seconds,
+            capacity: Watts(revision.capacityWatts), seconds: seconds,
             parameters: context.parameters)
         guard energy <= limit else {
             throw Refusal(
@@ -51,7 +51,7 @@ extension BlockExecution {
             let to = min(window.end.rawValue, month.end)
             var part = ReadIntake.MonthPart(
                 month: month, window: UInt32(at - month.start)..<UInt32(to - month.start),
-                firstDay: Int((at - month.start) / Timestamp.secondsPerDay), shares: [])
+                firstDay: Int((at - month.start) / Timestamp.secondsPerDay))
             while at < to {
                 let day = (at - month.start) / Timestamp.secondsPerDay
                 let dayEnd = min(to, month.start + (day + 1) * Timestamp.secondsPerDay)
@@ -78,10 +78,9 @@ extension BlockExecution {
             atOrBefore: .deviceMonth(device.id, month),
             downTo: StateKey(.deviceMonth, device.id.rawValue, 0))
         guard let leaf, leaf.key == .deviceMonth(device.id, month) else {
-            return device.add(ReadIntake.Month(month, .init(), isKnown: false, before: leaf))
+            return device.add(ReadIntake.Month(month, before: leaf))
         }
-        let value = try state.decode(ProtoDeviceMonthValue.self, leaf.value, leaf.key)
-        return device.add(ReadIntake.Month(month, value, isKnown: true))
+        return device.add(try ReadIntake.Month(leaf))
     }
 
     /// One claim (L3) and the ceilings of days and month (L4 b, c).
@@ -136,14 +135,14 @@ extension BlockExecution {
         intake: inout ReadIntake
     ) throws {
         let isSpread = window.end.rawValue - window.start.rawValue > 32 * Timestamp.secondsPerDay
-        let capacity = approval.ceilingWatts(for: revision.details.capacityWatts)
-        let commissioned = revision.details.commissioned
+        let capacity = approval.ceilingWatts(for: revision.capacityWatts)
+        let commissioned = revision.commissioned
         if let known = month.limits, known.capacity == capacity,
             known.commissioned == commissioned, known.isSpread == isSpread
         {
             return
         }
-        let yield = try countryYield(revision.details.country, isSpread: isSpread, intake: &intake)
+        let yield = try countryYield(revision.country, isSpread: isSpread, intake: &intake)
         let yieldMilli = Ceiling.monthYieldMilli(
             yield, month: month.month.month, parameters: context.parameters)
         month.limits = ReadIntake.MonthLimits(
@@ -190,10 +189,10 @@ extension BlockExecution {
     func countryYield(
         _ country: String, intake: inout ReadIntake
     ) throws -> ProtoYield? {
-        if let known = intake.yields[country] { return known }
+        for known in intake.yields where known.country == country { return known.yield }
         let code = try self.country(country, "country")
         let yield = try state.yield(of: code, at: context.time)
-        intake.yields[country] = yield
+        intake.yields.append((country, yield))
         return yield
     }
 
@@ -210,12 +209,12 @@ extension BlockExecution {
         return spread
     }
 
-    /// Writes what the intake changed, in ascending order of keys.
+    /// Writes what the intake changed, by ascending device, which the overlay inserts fastest.
     mutating func write(_ intake: ReadIntake) {
         let devices = intake.sortedDevices
         for device in devices {
-            for month in device.months.sorted(by: { $0.month < $1.month }) where month.isChanged {
-                setUnlessEmpty(month.value, for: .deviceMonth(device.id, month.month))
+            for month in device.months where month.isChanged {
+                state.set(month.leaf, for: .deviceMonth(device.id, month.month))
             }
         }
         for device in devices where device.isBaselineChanged {

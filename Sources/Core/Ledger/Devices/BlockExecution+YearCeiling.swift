@@ -19,7 +19,7 @@ extension BlockExecution {
     ) throws {
         guard hasRules7,
             let yield = Ceiling.seasonal(
-                try countryYield(revision.details.country, intake: &intake), context.parameters)
+                try countryYield(revision.country, intake: &intake), context.parameters)
         else { return }
         guard let first = parts.first?.month.month.year, let last = parts.last?.month.month.year
         else { return }
@@ -36,11 +36,11 @@ extension BlockExecution {
             }
             for index in totals.indices { total += totals[index] }
             var limit: UInt64 = year.limit
-            if hasRules10, device.first !== device.last,
+            if hasRules10, device.isRevised,
                 context.parameters.requiresApprovals(at: context.time)
             {
                 let watts: UInt64 = max(
-                    revision.details.capacityWatts, device.baseline.approval.watts)
+                    revision.capacityWatts, device.baseline.approval.watts)
                 limit = min(limit, ceiling(of: device, watts: watts, in: number, yield))
                 // A device that has shrunk must still have room for what it generated before.
                 if total > limit {
@@ -63,9 +63,9 @@ extension BlockExecution {
         if let known = device.years.first(where: { $0.number == number }) { return known }
         let totals: MonthTotals = try state.monthTotals(of: device.id, in: number)
         let largest: UInt64 =
-            try device.first === device.last
-            ? device.first.details.capacityWatts
-            : capacities(of: device.id, in: number).map(\.watts).reduce(0, max)
+            try device.isRevised
+            ? capacities(of: device.id, in: number).map(\.watts).reduce(0, max)
+            : device.first.capacityWatts
         let limit: UInt64 = ceiling(of: device, watts: largest, in: number, yield)
         let year: ReadIntake.Year = ReadIntake.Year(number: number, totals: totals, limit: limit)
         device.years.append(year)
@@ -86,7 +86,7 @@ extension BlockExecution {
             capacity: Watts(device.baseline.approval.ceilingWatts(for: watts)),
             seconds: UInt64(year.count),
             years: Ceiling.completedYears(
-                from: Timestamp(device.first.details.commissioned), to: Timestamp(year.upperBound)),
+                from: Timestamp(device.first.commissioned), to: Timestamp(year.upperBound)),
             yieldMilli: yield.kwhPerKwp * 1_000, factorPpm: context.parameters.monthFactorPpm,
             parameters: context.parameters)
     }
@@ -116,10 +116,15 @@ extension BlockExecution {
         var total: UInt64 = 0
         for ordinal in 12 * number..<12 * number + 12 {
             let month: CivilMonth = .init(ordinal: UInt32(ordinal))
-            let stored: ProtoDeviceMonthValue? =
-                try device.month(month)?.value
-                ?? state.message(ProtoDeviceMonthValue.self, for: .deviceMonth(device.id, month))
-            for (day, energy) in (stored?.dayWattHours ?? []).enumerated() {
+            let key: StateKey = .deviceMonth(device.id, month)
+            guard
+                let recorded = try device.month(month)
+                    ?? state.value(for: key).map({
+                        try ReadIntake.Month(StateLeaf(key: key, value: $0))
+                    })
+            else { continue }
+            for day in recorded.storedDays {
+                let energy: UInt64 = recorded.days[day]
                 let start: UInt64 = month.start.rawValue + UInt64(day) * length
                 guard
                     let stated = larger.first(where: {

@@ -114,6 +114,11 @@ struct CeilingCache {
         let years: Int
         let yieldMilli: UInt64
         let factorPpm: UInt64
+
+        /// One word hashes several times faster than five. The parameters set the factor.
+        func hash(into hasher: inout Hasher) {
+            hasher.combine(capacity ^ (seconds &* 1_000 &+ UInt64(years)) << 28 ^ yieldMilli << 40)
+        }
     }
 
     private var values: [Key: UInt64] = [:]

@@ -91,6 +91,16 @@ extension BlockExecution {
         if let refusal = try suspension(of: device, field) { throw refusal }
     }
 
+    /// The same for a row. One look-up clears all devices up to the next suspended one.
+    mutating func requireNotSuspended(_ device: DeviceID, intake: inout ReadIntake) throws {
+        guard !intake.unsuspended.contains(device.rawValue) else { return }
+        try requireNotSuspended(device, "device")
+        guard hasSuspendedDevices == true else { return }
+        let next: StateLeaf? = try state.first(
+            atOrAfter: .suspension(.device(device)), upTo: .suspension(.device(DeviceID(.max))))
+        intake.unsuspended = device.rawValue..<(next?.key.word1 ?? .max)
+    }
+
     /// The refusal that a suspended device gets; nil for any other.
     mutating func suspension(of device: DeviceID, _ field: String) throws -> Refusal? {
         // One look-up for each block, instead of one for each reading.

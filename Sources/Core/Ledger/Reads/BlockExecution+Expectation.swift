@@ -26,12 +26,12 @@ extension BlockExecution {
         var line = month.limits?.lines.last { $0.days == count }?.line ?? 0
         if line == 0 {
             let yield = try countryYield(
-                revision.details.country, isSpread: month.limits?.isSpread == true, intake: &intake)
+                revision.country, isSpread: month.limits?.isSpread == true, intake: &intake)
             line = Expectation.line(
                 expected: Expectation.energy(
-                    revision.details, month.month, seconds: count * Timestamp.secondsPerDay, yield,
+                    revision, month.month, seconds: count * Timestamp.secondsPerDay, yield,
                     context.parameters),
-                own: month.own ?? .init(), latitude: revision.details.latitudeE2, days: count,
+                own: month.own ?? .init(), latitude: revision.latitudeE2, days: count,
                 sigmasPpm: sigmas, method: .init(context.parameters))
             if line > 0 { month.limits?.lines.append((count, line)) }
         }
@@ -53,10 +53,9 @@ extension BlockExecution {
         _ month: CivilMonth, seconds: UInt64, _ revision: ReadIntake.Revision,
         _ intake: inout ReadIntake
     ) throws -> UInt64 {
-        let details = revision.details
-        return Expectation.energy(
-            details, month, seconds: seconds,
-            try countryYield(details.country, intake: &intake), context.parameters)
+        Expectation.energy(
+            revision, month, seconds: seconds,
+            try countryYield(revision.country, intake: &intake), context.parameters)
     }
 
     /// What the latest month before one says of the device.
@@ -69,9 +68,7 @@ extension BlockExecution {
         if let leaf = month.before {
             let recorded = CivilMonth(ordinal: UInt32(truncatingIfNeeded: leaf.key.word1))
             if last.map({ $0.month < recorded }) ?? true {
-                last = ReadIntake.Month(
-                    recorded, try state.decode(ProtoDeviceMonthValue.self, leaf.value, leaf.key),
-                    isKnown: true)
+                last = try ReadIntake.Month(leaf)
             }
         }
         guard let last else { return .init() }
@@ -87,12 +84,12 @@ extension BlockExecution {
     mutating func checkDerived(
         _ window: ReadWindow, _ revision: ReadIntake.Revision, intake: inout ReadIntake
     ) throws {
-        guard revision.details.source == .paymentEvent,
+        guard revision.source == .paymentEvent,
             context.parameters.rules >= ActionName.reviewEvidence.firstRules
         else { return }
         let limit = Expectation.derived(
-            revision.details, from: window.start, to: window.end,
-            try countryYield(revision.details.country, intake: &intake), context.parameters)
+            for: revision, from: window.start, to: window.end,
+            try countryYield(revision.country, intake: &intake), context.parameters)
         guard window.energy.rawValue <= limit else {
             throw Refusal(
                 .aboveDerived, "watt_hours",

@@ -138,19 +138,20 @@ extension BlockExecution {
 
     /// Checks a row and adds it to the intake; a refused row leaves the intake as it was.
     mutating func accept(_ row: ReadRow, into intake: inout ReadIntake) throws {
-        if !voidsEvidence(row) { try requireNotSuspended(row.device, "device") }
+        if !voidsEvidence(row) { try requireNotSuspended(row.device, intake: &intake) }
         let device = try intakeDevice(row.device, intake: &intake)
         if intake.isCorrection, row.kind == .aggregate || row.start.rawValue == 0 {
             throw Refusal(.correctionInvalid, "start", "State the period and its energy.")
         }
         let window = try resolve(row, device: device, intake: intake)
         let revision = try revisionInForce(for: window, device: device)
-        guard window.start >= device.countsFrom else {
+        let countsFrom: Timestamp = device.first.countsFrom
+        guard window.start >= countsFrom else {
             throw Refusal(
-                .claimedElsewhere, "start", "\(device.id) counts from \(device.countsFrom).",
-                limit: device.countsFrom.rawValue)
+                .claimedElsewhere, "start", "\(device.id) counts from \(countsFrom).",
+                limit: countsFrom.rawValue)
         }
-        if intake.isEvidence { try requireMeasured(revision.details, "device") }
+        if intake.isEvidence { try requireMeasured(revision.source, "device") }
         try checkMeterSignature(of: row, device: revision, intake: intake)
         let isUnsigned = try requireSignature(of: row, device, revision, intake: &intake)
         guard window.start < window.end else {
@@ -172,7 +173,7 @@ extension BlockExecution {
     private func resolve(
         _ row: ReadRow, device: ReadIntake.Device, intake: ReadIntake
     ) throws -> ReadWindow {
-        let registered = device.registered
+        let registered = device.first.registered
         let now = context.time
         guard row.end <= now else {
             throw Refusal(
@@ -255,17 +256,17 @@ extension BlockExecution {
     private func revisionInForce(
         for window: ReadWindow, device: ReadIntake.Device
     ) throws -> ReadIntake.Revision {
-        let commissioned = Timestamp(device.first.details.commissioned)
+        let commissioned = Timestamp(device.first.commissioned)
         guard window.start >= commissioned else {
             throw Refusal(.beforeCommissioning, "start", "Commissioned \(commissioned).")
         }
         var revision = device.first
         // Nearly every device has one revision, which then holds for every window.
-        if device.first !== device.last {
-            guard let atStart = try state.device(window.device, at: window.start) else {
+        if device.isRevised {
+            guard let atStart = try state.intakeRevision(of: window.device, at: window.start) else {
                 throw Refusal(.beforeCommissioning, "start")
             }
-            revision = ReadIntake.Revision(atStart.value)
+            revision = atStart.value
             try checkSameCapacity(throughout: window, as: revision)
         }
         guard revision.status == .active else { throw Refusal(.deviceClosed, "device") }
@@ -283,7 +284,7 @@ extension BlockExecution {
                 upTo: .device(window.device, effective: window.end.rawValue - 1))
         {
             let next = try state.decode(ProtoDeviceValue.self, leaf.value, leaf.key)
-            guard next.details.capacityWatts == revision.details.capacityWatts,
+            guard next.details.capacityWatts == revision.capacityWatts,
                 next.status == revision.status
             else {
                 throw Refusal(
@@ -297,7 +298,7 @@ extension BlockExecution {
         of row: ReadRow, device: ReadIntake.Revision, intake: ReadIntake
     ) throws {
         guard row.meterSignature != nil else { return }
-        guard let key = PublicKey(bytes: device.details.meterKey),
+        guard let key = PublicKey(bytes: device.meterKey),
             transaction?.verifiedMeterKeys[row.device] == key
                 || row.isSigned(by: key, network: intake.network)
         else { throw Refusal(.meterSignatureInvalid, "meter_signature") }
@@ -307,21 +308,20 @@ extension BlockExecution {
         _ id: DeviceID, intake: inout ReadIntake
     ) throws -> ReadIntake.Device {
         if let known = intake.device(id) { return known }
-        guard let last = try state.lastRevision(of: id) else {
+        guard let last = try state.intakeRevision(of: id, at: Timestamp(.max)) else {
             throw Refusal(.deviceUnknown, "device", "There is no device \(id).")
         }
         guard last.value.owner == intake.owner.rawValue else {
             throw Refusal(.deviceForeign, "device", "\(id) does not belong to \(intake.owner).")
         }
         // The first revision, and no other, begins when the device was commissioned.
-        let begin = last.value.details.commissioned
-        var first: ProtoDeviceValue?
+        let begin = last.value.commissioned
+        var first: ReadIntake.Revision?
         if last.effective != begin {
-            first = try state.device(id, at: Timestamp(begin))?.value
+            first = try state.intakeRevision(of: id, at: Timestamp(begin))?.value
         }
         let device = ReadIntake.Device(
-            id: id, first: first ?? last.value, last: first == nil ? nil : last.value,
-            baseline: try state.baseline(of: id))
+            id: id, first: first, last: last.value, baseline: try state.baseline(of: id))
         intake.add(device)
         return device
     }

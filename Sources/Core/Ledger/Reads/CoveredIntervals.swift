@@ -5,7 +5,7 @@ struct CoveredIntervals: Equatable, Sendable {
 
     init() {}
 
-    /// - Parameter packed: gap, length, gap, length …, as ``packed`` gave it.
+    /// - Parameter packed: gap, length, gap, length …, as ``forEachPacked(_:)`` gave it.
     init(_ packed: [UInt32]) {
         var position: UInt32 = 0
         intervals.reserveCapacity(packed.count / 2)
@@ -18,16 +18,13 @@ struct CoveredIntervals: Equatable, Sendable {
         }
     }
 
-    var packed: [UInt32] {
-        var result: [UInt32] = []
-        result.reserveCapacity(intervals.count * 2)
+    func forEachPacked(_ visit: (UInt32) -> Void) {
         var position: UInt32 = 0
         for interval in intervals {
-            result.append(interval.lowerBound - position)
-            result.append(interval.upperBound - interval.lowerBound)
+            visit(interval.lowerBound - position)
+            visit(interval.upperBound - interval.lowerBound)
             position = interval.upperBound
         }
-        return result
     }
 
     var last: Range<UInt32>? { intervals.last }

@@ -1,6 +1,15 @@
 package import Primitives
 package import Wire
 
+/// The facts of a device from which its expected energy follows.
+protocol SolarSite {
+    var capacityWatts: UInt64 { get }
+    var commissioned: UInt64 { get }
+    var latitudeE2: Int32 { get }
+}
+
+extension ProtoDeviceDetails: SolarSite {}
+
 /// What a solar device is expected to generate, in whole numbers (L18).
 ///
 /// Products stay below 2¹²⁸ for every value that ``ParameterBounds`` and the capacity limit permit:
@@ -28,7 +37,7 @@ package enum Expectation {
 
     /// Wh of so many seconds of a month, for a device in a country with a yield.
     static func energy(
-        _ details: ProtoDeviceDetails, _ month: CivilMonth, seconds: UInt64, _ yield: ProtoYield?,
+        _ details: some SolarSite, _ month: CivilMonth, seconds: UInt64, _ yield: ProtoYield?,
         _ parameters: ProtoParameters
     ) -> UInt64 {
         // A country's own months know the season.
@@ -114,6 +123,13 @@ package enum Expectation {
     package static func derived(
         _ details: ProtoDeviceDetails, from start: Timestamp, to end: Timestamp,
         _ yield: ProtoYield?, _ parameters: ProtoParameters
+    ) -> UInt64 {
+        derived(for: details, from: start, to: end, yield, parameters)
+    }
+
+    static func derived(
+        for details: some SolarSite, from start: Timestamp, to end: Timestamp, _ yield: ProtoYield?,
+        _ parameters: ProtoParameters
     ) -> UInt64 {
         var expected: UInt64 = 0
         var at = start.rawValue

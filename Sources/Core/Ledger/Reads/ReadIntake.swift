@@ -7,27 +7,15 @@ import Wire
 /// Devices and months are objects, because thousands of rows change them in place; nothing outside
 /// of one submission ever sees them.
 struct ReadIntake {
-    /// What a device is for some time: each row looks at it, and none copies it.
-    final class Revision {
-        let status: ProtoDeviceStatus
-        let details: ProtoDeviceDetails
-
-        init(_ value: ProtoDeviceValue) {
-            status = value.status
-            details = value.details
-        }
-    }
-
     /// A device as the submission finds it.
     final class Device {
         let id: DeviceID
-        let registered: Timestamp
-        /// Earlier energy is claimed elsewhere (L32).
-        let countsFrom: Timestamp
         /// The device as registered.
         let first: Revision
-        /// Its latest revision: the same object where there is only one.
+        /// Its latest revision.
         let last: Revision
+        /// Whether it has more than one revision.
+        let isRevised: Bool
         var baseline: ProtoBaselineValue
         var isBaselineChanged = false
         /// The time in which an attested project has it, as a row before has found it.
@@ -37,113 +25,18 @@ struct ReadIntake {
         /// The months that its rows touched, in order of first touch; rows mostly ask for the last.
         fileprivate(set) var months: [Month] = []
 
-        /// - Parameter last: the latest revision, where there is more than one.
-        init(
-            id: DeviceID, first value: ProtoDeviceValue, last: ProtoDeviceValue?,
-            baseline: ProtoBaselineValue
-        ) {
+        /// - Parameter first: nil if the latest revision is the only one.
+        init(id: DeviceID, first: Revision?, last: Revision, baseline: ProtoBaselineValue) {
             self.id = id
-            registered = Timestamp(value.registered)
-            countsFrom = Timestamp(value.countsFrom)
-            first = Revision(value)
-            self.last = last.map { Revision($0) } ?? first
+            self.first = first ?? last
+            self.last = last
+            isRevised = first != nil
             self.baseline = baseline
         }
 
         func month(_ month: CivilMonth) -> Month? {
             if let last = months.last, last.month == month { return last }
             return months.first { $0.month == month }
-        }
-    }
-
-    /// What is claimed of one device and month.
-    final class Month {
-        let month: CivilMonth
-        /// Seconds, the first of the month and the first after it.
-        let start: UInt64
-        let end: UInt64
-        var covered: CoveredIntervals
-        /// Wh of each day.
-        var days: InlineArray<31, UInt64>
-        var total: UInt64
-        var isChanged = false
-        /// Days with a read, a bit each.
-        var touchedDays: UInt32
-        /// Wh that reviewers judge, and the days that they are of.
-        var reviewed: UInt64
-        var reviewedDays: UInt32
-        /// What the months before say; nil until it is asked for.
-        var own: Expectation.OwnPast?
-        /// The latest month before that the state has; only where it does not have this one.
-        let before: StateLeaf?
-        /// Wh and days that this submission added.
-        fileprivate(set) var added: UInt64 = 0
-        fileprivate(set) var addedDays: UInt32 = 0
-        /// Limits that were computed for the month, with what they hold for.
-        var limits: MonthLimits?
-
-        /// - Parameter isKnown: whether the state has the month.
-        init(
-            _ month: CivilMonth, _ value: ProtoDeviceMonthValue, isKnown: Bool,
-            before: StateLeaf? = nil
-        ) {
-            self.month = month
-            self.before = before
-            start = month.start.rawValue
-            end = month.end.rawValue
-            covered = CoveredIntervals(value.covered)
-            let known = value.dayWattHours
-            days = InlineArray { $0 < known.count ? known[$0] : 0 }
-            total = known.prefix(31).reduce(0, &+)
-            touchedDays = covered.days
-            (reviewed, reviewedDays) = (value.reviewedWattHours, value.reviewedDays)
-            if isKnown {
-                own = Expectation.OwnPast(ppm: value.ownPpm, days: UInt64(value.ownDays))
-            }
-        }
-
-        var value: ProtoDeviceMonthValue {
-            var value = ProtoDeviceMonthValue()
-            guard covered.count > 0 else { return value }
-            value.covered = covered.packed
-            value.ownPpm = own?.ppm ?? 0
-            value.ownDays = UInt32(truncatingIfNeeded: own?.days ?? 0)
-            value.reviewedWattHours = reviewed
-            value.reviewedDays = reviewedDays
-            if let last = days.indices.last(where: { days[$0] != 0 }) {
-                value.dayWattHours = (0...last).map { days[$0] }
-            }
-            return value
-        }
-    }
-
-    /// The ceilings of a month and its days for one capacity and commissioning.
-    struct MonthLimits {
-        let capacity: UInt64
-        let commissioned: UInt64
-        let dayYieldMilli: UInt64
-        /// Whether they are for a window longer than a month.
-        let isSpread: Bool
-        let month: UInt64
-        /// Of the day that a read asked for last: a device's rows mostly come in order.
-        var day: (index: Int, limit: UInt64)?
-        /// What is expected at most by the number of days with reads (L18).
-        var lines: [(days: UInt64, line: UInt64)] = []
-    }
-
-    /// The part of a window that lies in one month, checked, with its shares by day.
-    struct MonthPart {
-        let month: Month
-        /// Seconds from the month's start.
-        let window: Range<UInt32>
-        /// Of the first day with a share; the others follow.
-        let firstDay: Int
-        var shares: [UInt64]
-
-        /// The days that it touches, a bit each.
-        var days: UInt32 {
-            let days = (UInt64(1) << UInt64(shares.count)) - 1
-            return UInt32(truncatingIfNeeded: days << UInt64(firstDay))
         }
     }
 
@@ -164,12 +57,15 @@ struct ReadIntake {
     var reviewers: [AccountID: ReviewerStanding] = [:]
     /// Whether a reviewer must look at it first.
     var isHeld = false
-    private var devices: [DeviceID: Device] = [:]
-    /// The same in the order of the rows, which is mostly ascending already.
+    /// In the order of their first rows.
     private var loaded: [Device] = []
-    /// The device of the row before.
-    private var latest: Device?
-    var yields: [String: ProtoYield?] = [:]
+    private var ids: [DeviceID] = []
+    /// The positions in ``loaded``. Nil while the devices ascend, as they do in a fleet's file.
+    private var positions: [DeviceID: Int]?
+    /// Devices that are known not to be suspended.
+    var unsuspended: Range<UInt64> = 0..<0
+    /// An owner's devices are in few countries.
+    var yields: [(country: String, yield: ProtoYield?)] = []
     private(set) var windows: [ReadWindow] = []
 
     init(
@@ -184,28 +80,37 @@ struct ReadIntake {
     }
 
     mutating func reserveCapacity(_ rows: Int) {
-        devices.reserveCapacity(rows)
+        loaded.reserveCapacity(rows)
+        ids.reserveCapacity(rows)
         windows.reserveCapacity(rows)
     }
 
     /// A device that a row before has loaded.
-    mutating func device(_ id: DeviceID) -> Device? {
-        if let latest, latest.id == id { return latest }
-        guard let known = devices[id] else { return nil }
-        latest = known
-        return known
+    func device(_ id: DeviceID) -> Device? {
+        if ids.last == id { return loaded.last }
+        if let positions { return positions[id].map { loaded[$0] } }
+        guard let last = ids.last, id <= last else { return nil }
+        var rest: Range<Int> = ids.indices
+        while rest.count > 1 {
+            let middle: Int = rest.lowerBound + rest.count / 2
+            rest = ids[middle] <= id ? middle..<rest.upperBound : rest.lowerBound..<middle
+        }
+        return ids[rest.lowerBound] == id ? loaded[rest.lowerBound] : nil
     }
 
     /// The country of a device that a row has loaded.
-    func country(of id: DeviceID) -> String? { devices[id]?.last.details.country }
+    func country(of id: DeviceID) -> String? { device(id)?.last.country }
 
     /// The end of the latest assignment of a device that a row has loaded.
-    func assignedUntil(_ id: DeviceID) -> UInt64 { devices[id]?.baseline.assignedUntil ?? 0 }
+    func assignedUntil(_ id: DeviceID) -> UInt64 { device(id)?.baseline.assignedUntil ?? 0 }
 
     mutating func add(_ device: Device) {
-        devices[device.id] = device
+        if positions == nil, let last = ids.last, device.id < last {
+            positions = Dictionary(uniqueKeysWithValues: zip(ids, ids.indices))
+        }
+        positions?[device.id] = loaded.count
         loaded.append(device)
-        latest = device
+        ids.append(device.id)
     }
 
     /// Makes the submission a replacement of these windows.
@@ -232,7 +137,10 @@ struct ReadIntake {
     }
 
     /// Every device, ascending.
-    var sortedDevices: [Device] { loaded.sorted { $0.id < $1.id } }
+    var sortedDevices: [Device] {
+        guard positions != nil else { return loaded }
+        return ids.indices.sorted { ids[$0] < ids[$1] }.map { loaded[$0] }
+    }
 
     /// Takes in a window that passed every check.
     ///
@@ -241,18 +149,7 @@ struct ReadIntake {
         _ window: ReadWindow, of device: Device, parts: [MonthPart], counter: WattHours?
     ) {
         windows.append(window)
-        for part in parts {
-            let month = part.month
-            month.covered.insert(part.window)
-            for (offset, share) in part.shares.enumerated() {
-                month.days[part.firstDay + offset] += share
-                month.total += share
-                month.added += share
-            }
-            month.touchedDays |= part.days
-            month.addedDays |= part.days
-            month.isChanged = true
-        }
+        for part in parts { part.month.add(part) }
         switch window.kind {
         case .delta:
             device.baseline.deltaEnd = max(device.baseline.deltaEnd, window.end.rawValue)

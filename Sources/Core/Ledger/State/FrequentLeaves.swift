@@ -43,17 +43,17 @@ extension Data {
 }
 
 extension MessageReader {
-    fileprivate mutating func small(_ field: UInt64) -> UInt32 {
+    mutating func small(_ field: UInt64) -> UInt32 {
         UInt32(truncatingIfNeeded: number(field))
     }
 
-    fileprivate mutating func signed(_ field: UInt64) -> Int32 {
+    mutating func signed(_ field: UInt64) -> Int32 {
         let zigzag: UInt32 = small(field)
         return Int32(bitPattern: (zigzag >> 1) ^ (0 &- (zigzag & 1)))
     }
 
     /// Each number is cut to the width of its type, as the general decoder does.
-    fileprivate mutating func packed<Number: FixedWidthInteger>(_ field: UInt64) -> [Number] {
+    mutating func packed<Number: FixedWidthInteger>(_ field: UInt64) -> [Number] {
         var ahead: MessageReader = self
         var numbers: [Number] = []
         numbers.reserveCapacity(ahead.content(field)?.count { $0 < 0x80 } ?? 0)
@@ -61,7 +61,7 @@ extension MessageReader {
         return numbers
     }
 
-    fileprivate mutating func choice<Value: SwiftProtobuf.Enum>(_ field: UInt64) -> Value {
+    mutating func choice<Value: SwiftProtobuf.Enum>(_ field: UInt64) -> Value {
         Value(rawValue: Int(Int32(bitPattern: small(field)))) ?? Value()
     }
 }
@@ -114,6 +114,8 @@ extension ProtoBaselineValue {
         deltaEnd = reader.number(3)
         assignedUntil = reader.number(4)
         if let found = reader.message(5, ProtoDeviceApproval.init(from:)) { approval = found }
+        // Few devices have the other fields, and each assignment checks the message's storage.
+        guard !reader.isComplete else { return }
         waitingWattHours = reader.number(6)
         formerReviewer = reader.number(7)
         resumed = reader.number(8)
