@@ -43,12 +43,18 @@ package struct WholeRead: Hashable, Sendable {
     /// - Parameters:
     ///   - records: in any order; none must be refused yet.
     ///   - carries: of the devices' earlier reads; a missing one is zero.
+    ///   - ranks: for each record, a number by which its device sorts before its name does.
     /// - Returns: the reads by device, then time, then line; and the carries of all devices.
     package static func reads(
-        of records: some Sequence<ReadRecord>, carries: [ExternalID: FractionCarry]
+        of records: [ReadRecord], carries: [ExternalID: FractionCarry], ranks: [UInt64]? = nil
     ) -> (reads: [WholeRead], carries: [ExternalID: FractionCarry]) {
         var carries = carries
-        let reads = records.sorted(by: precedes).map { record in
+        let order: [Int] = records.indices.sorted { left, right in
+            if let ranks, ranks[left] != ranks[right] { return ranks[left] < ranks[right] }
+            return precedes(records[left], records[right])
+        }
+        let reads = order.map { index in
+            let record: ReadRecord = records[index]
             guard record.kind != .aggregate else {
                 return WholeRead(record: record, wattHours: record.nanoWattHours.wattHours)
             }

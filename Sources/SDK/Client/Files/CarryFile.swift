@@ -2,6 +2,7 @@ import Foundation
 import Intake
 import Ledger
 import Primitives
+import SwiftProtobuf
 import Synchronization
 import Wire
 
@@ -15,12 +16,10 @@ final class CarryFile: Sendable {
         var lock: FileLock?
     }
 
-    private let network: Digest
     private let state: Mutex<State>
 
     /// Opens the file, or stands for one that is made at the first ``save(_:refused:)``.
     init(path: String, network: Digest, _ client: NodeClient) async throws {
-        self.network = network
         let lock = try await FileLock(waitingFor: path + ".lock", note: client.note)
         state = Mutex(State(store: try CarryStore(path: path, network: network), lock: lock))
         try await settle(client) { _ in true }
@@ -65,11 +64,13 @@ final class CarryFile: Sendable {
     func expect(_ sent: [(bytes: Data, changed: [DeviceID: FractionCarry])]) throws {
         var change = CarryStore.Change()
         for (bytes, changed) in sent where state.withLock({ $0.store.differs(from: changed) }) {
-            let transaction = try Transaction(decoding: bytes, network: network)
+            // Decoding all of it would hash every reading again.
+            let body: Data = try ProtoSignedTransaction(serializedBytes: bytes).body
             change.sent.append(
                 .init(
-                    transaction: transaction.id, until: transaction.body.notAfter, carries: changed)
-            )
+                    transaction: Digest.tagged(.transaction, Array(body)),
+                    until: try ProtoTransactionBody(serializedBytes: body).notAfter,
+                    carries: changed))
         }
         try state.withLock { try $0.store.record(change) }
     }

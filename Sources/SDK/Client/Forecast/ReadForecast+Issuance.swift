@@ -87,12 +87,19 @@ extension ReadForecast {
         }
     }
 
-    /// In the order of the import, which begins with the corrections.
+    /// In the order of the import.
     private func newEnergy(of owner: AccountID, _ owned: [Series]) async throws -> [NewEnergy] {
+        var positions: [ExternalID: [Timestamp: Int]] = [:]
+        for one in owned {
+            for (record, outcome) in one.rows where outcome == .corrected {
+                positions[record.externalID, default: [:]][record.end] = order[record.place]
+            }
+        }
         var found: [NewEnergy] = corrections.compactMap { id, change in
             guard let device = series[id]?.device, device.owner == owner else { return nil }
             return NewEnergy(
-                position: -1, device: device, period: change.start..<max(change.start, change.end),
+                position: positions[id]?[change.end] ?? -1, device: device,
+                period: change.start..<max(change.start, change.end),
                 wattHours: change.after ?? 0, isHeld: change.isHeld)
         }
         let counters = try await lastCounters(of: owned, owner)

@@ -42,6 +42,9 @@ package struct ReadImport: Sendable {
     }
 
     private static let tries = 5
+    /// A batch of up to so many devices has them in the order of their names. A larger one has them
+    /// by number: nodes store neighbours together, and a project's page names ranges of them.
+    private static let devicesByName: Int = 64
 
     /// Refusals of a row that may have been recorded before.
     private static let repetitions: Set<RefusalCode?> = [
@@ -315,15 +318,15 @@ package struct ReadImport: Sendable {
     func whole(
         _ records: [Intake.ReadRecord]
     ) -> (reads: [WholeRead], carries: [DeviceID: FractionCarry]) {
-        let known = records.compactMap { record in
-            recorded.known(record.externalID).map { (id: record.externalID, device: $0) }
+        let devices: [DeviceID] = records.map { recorded.known($0.externalID) ?? DeviceID(0) }
+        var carries: [ExternalID: FractionCarry] = .init(minimumCapacity: records.count)
+        for (record, carry) in zip(records, carryFile?.carries(of: devices) ?? []) {
+            if let carry { carries[record.externalID] = carry }
         }
-        var carries: [ExternalID: FractionCarry] = [:]
-        for (one, carry) in zip(known, carryFile?.carries(of: known.map(\.device)) ?? []) {
-            if let carry { carries[one.id] = carry }
-        }
-        let (reads, after) = WholeRead.reads(of: records, carries: carries)
-        var changed: [DeviceID: FractionCarry] = [:]
+        let isFleet: Bool = Set(devices).count > Self.devicesByName
+        let (reads, after) = WholeRead.reads(
+            of: records, carries: carries, ranks: isFleet ? devices.map(\.rawValue) : nil)
+        var changed: [DeviceID: FractionCarry] = .init(minimumCapacity: after.count)
         for (id, carry) in after {
             if let device = recorded.known(id) { changed[device] = carry }
         }

@@ -138,6 +138,7 @@ package struct RecordedReads: Sendable {
     /// Puts the rows of each project page together, and those without one last. A D-REC belongs to
     /// a page only if all its energy does, and a sale takes few ranges.
     func groupedByPage(_ reads: [WholeRead]) -> [WholeRead] {
+        guard devices.values.contains(where: { $0?.page ?? 0 > 0 }) else { return reads }
         var groups: [UInt64: [WholeRead]] = Dictionary(grouping: reads) {
             devices[$0.record.externalID]??.page ?? 0
         }
