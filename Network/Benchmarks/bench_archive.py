@@ -61,7 +61,7 @@ def run(devices: int, ages: list[int], kills: int) -> None:
     # They take the program's path from the environment as they are loaded. Tests are not type-checked.
     from harness import processes, running_network  # type: ignore[import-not-found]
 
-    site = type("Site", (running_network.RunningNetwork,), {})()
+    site = type("Site", (running_network.RunningNetwork,), {"trial_because": "old readings"})()
     site.setUpClass()
     processes.at_end(site.tearDownClass)
     columns = "externalId,latitude,longitude,countryCode,commissioningDate,capacity"

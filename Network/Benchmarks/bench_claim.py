@@ -80,7 +80,7 @@ def run(megawatt_hours: int, homes: int, keep: str | None) -> None:
     # They take the program's path from the environment as they are loaded. Tests are not type-checked.
     from harness import processes, running_network  # type: ignore[import-not-found]
 
-    site = type("Site", (running_network.RunningNetwork,), {})()
+    site = type("Site", (running_network.RunningNetwork,), {"trial_because": "readings of 2025"})()
     site.setUpClass()
     processes.at_end(site.tearDownClass)
     account, signer = site.register("developer")

@@ -59,7 +59,7 @@ def market(pages: int) -> Any:
     # They take the program's path from the environment as they are loaded. Tests are not type-checked.
     from harness import portal_client, processes  # type: ignore[import-not-found]
 
-    site = type("Site", (portal_client.PortalNetwork,), {})()
+    site = type("Site", (portal_client.PortalNetwork,), {"trial_because": "old readings"})()
     site.setUpClass()
     processes.at_end(site.tearDownClass)
     for first in range(0, pages, PAGES_PER_SELLER):
