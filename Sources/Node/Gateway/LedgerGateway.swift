@@ -34,8 +34,7 @@ package protocol LedgerGateway: Sendable {
     func refusal(of id: Digest) async -> Refusal?
     /// Whether a transaction was received and is not final yet.
     func isPending(_ id: Digest) async -> Bool
-    /// Which rows the rules would refuse, were the refused ones left out and the replaced
-    /// readings withdrawn. Nothing changes.
+    /// The rows that the rules would refuse, after withdrawing the replaced readings.
     ///
     /// - Parameter isDeferred: whether rows above the expected generation are held, not refused.
     func dryRun(

@@ -3,7 +3,7 @@ import Foundation
 import FraudScreen
 import Localization
 
-/// The screen's store: a temporary file that is already unlinked, so that no crash leaves it behind.
+/// The screen's store: a temporary file that is unlinked, so that no crash leaves it behind.
 ///
 /// It is read and not mapped, so that its pages never count as the process's memory.
 package final class ScratchFile: ScratchStore {
