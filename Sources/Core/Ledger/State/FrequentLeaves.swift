@@ -159,8 +159,14 @@ extension ProtoDeviceMonthValue {
     static func wattHours(in leaf: UnsafeRawBufferPointer) -> UInt64 {
         var reader: MessageReader = MessageReader(leaf)
         _ = reader.content(1)
+        guard let days = reader.content(2) else { return 0 }
+        // Every reading adds up its whole year, so the varints are summed byte by byte.
         var total: UInt64 = 0
-        reader.forEachPacked(2) { total &+= $0 }
+        var shift: UInt64 = 0
+        for byte in days {
+            total &+= UInt64(byte & 0x7f) &<< shift
+            shift = byte < 0x80 ? 0 : shift &+ 7
+        }
         return total
     }
 }
