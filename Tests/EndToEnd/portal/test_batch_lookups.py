@@ -116,12 +116,13 @@ class BatchLookupTests(PortalNetwork):
         page = cai.ask("GET", cai.upload(OWN + daily(devices, 1))[1])[2]
         self.assertIn("Use the name that you registered it with", words(page))
 
-    def test_a_review_makes_at_most_ten_requests(self):
+    def test_a_review_makes_at_most_twenty_requests(self):
+        """A file without a time zone is read twice: in UTC, and then in its devices' zone."""
         _, owner, names, _ = self.fleet(201)
         ann = self.member("ann", owner)
         page = ann.ask("GET", ann.upload(OWN + daily(names, 1))[1])[2]
         self.assertIn("Issue 402 D-RECs", words(page))
-        self.assertIn(int(ann.headers["Server-Timing"].removeprefix("node-requests;desc=")), range(5, 11))
+        self.assertIn(int(ann.headers["Server-Timing"].removeprefix("node-requests;desc=")), range(5, 21))
 
     def test_a_shared_file_finds_its_clients_and_marks_the_one_with_refused_rows(self):
         aggregator, keys = self.register("aggregator")

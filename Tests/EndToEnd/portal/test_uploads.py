@@ -72,14 +72,14 @@ class UploadTests(UploadCase):
         self.confirm(wanjiru, self.review(wanjiru, url + "?time-zone=Africa/Nairobi"))
         self.assertEqual(self.active(account), 56)
 
-    def test_the_devices_zone_is_proposed_unless_their_days_are_in_utc(self):
-        proposal = re.compile(r'href="([^"]*time-zone=Africa[^"]*)"')
+    def test_the_devices_zone_is_the_default_unless_their_days_are_in_utc(self):
+        proposal = re.compile(r'href="([^"]*time-zone=UTC[^"]*)"')
         for login, accepts, end in (("zawadi", True, "2024-03-01T21:00"), ("baraka", False, "2024-03-02T00:00")):
             account, person = self.developer_with_roof(login)
             page = self.review(person, person.upload(OWN + day("roof", 1, 50_000))[1])
-            local = html.unescape(proposal.search(page).group(1))
-            if accepts:
-                page = self.review(person, local)
+            universal = html.unescape(proposal.search(page).group(1))
+            if not accepts:
+                page = self.review(person, universal)
                 self.assertNotRegex(page, r'class="notice[^\n]*time-zone=')
             self.confirm(person, page)
             entry = self.json("transaction", "list", "--account", account, "--action", "submit-reads")["items"][0]
@@ -151,7 +151,7 @@ class UploadTests(UploadCase):
         )
         self.assertIn(",50000,35000", cy.ask("GET", self.link(page, "Download all"))[2])
         self.assertEqual(self.active(account), 90)
-        self.confirm(cy, page)
+        self.assertIn("1 earlier reading was withdrawn", self.confirm(cy, page))
         self.assertEqual(self.active(account), 75)
 
     def test_one_file_serves_the_clients_that_delegated(self):

@@ -101,13 +101,14 @@ import Wire
         #expect(page.markup.contains("<option value=\"3:generation\">"))
     }
 
-    @Test func `a proposed time zone is one link away`() throws {
-        var found: ReadingsFindings = findings
-        #expect(try !review(.readings(found)).markup.contains("time-zone="))
-        found.proposedZone = "Asia/Taipei"
-        let view: UploadReviewView = try .init(
-            model: UploadReviewModel(job: job(), choices: ReadChoices(), content: .readings(found)))
-        #expect(view.page.markup.contains("time-zone=Asia"))
+    @Test func `an assumed time zone is named, and UTC is one link away`() throws {
+        #expect(try !review(.readings(findings)).markup.contains("time-zone="))
+        var model: UploadReviewModel = try .init(
+            job: job(), choices: ReadChoices(), content: .readings(findings))
+        model.assumedZone = "Asia/Taipei"
+        let view: UploadReviewView = .init(model: model)
+        #expect(view.page.markup.contains("Asia/Taipei"))
+        #expect(view.page.markup.contains("time-zone=UTC"))
     }
 
     @Test("A check that failed is a warning, and one that was not made is not shown")
@@ -137,6 +138,8 @@ import Wire
         found.corrections = .init(count: 1, before: 9_000, after: 4_500, shown: [change])
         let page = try review(.readings(found), replaces: true)
         expect(page, says: "Total 9 4.5 −4.5", "D-RECs withdrawn ≈ 9", "Correct these readings")
+        found.result.lostWattHours = 1_000
+        expect(try review(.readings(found), replaces: true), says: "D-RECs withdrawn ≈ 10")
     }
 
     @Test func clients() throws {

@@ -48,10 +48,24 @@ struct JobPage: VisitorPage {
                             ? try await client.pausingRecalls(of: job.account) : [])
                 ).page)
         }
-        return .page(
-            UploadReviewView(
-                model: try await UploadReviewModel(job, file(job, values), visitor, jobs)
-            ).page)
+        return .page(UploadReviewView(model: try await review(job, values)).page)
+    }
+
+    /// A file that names no time zone is read in its devices' zone. The confirmation's hidden
+    /// fields then name that zone, so the job records what was shown.
+    private func review(_ job: Job, _ values: FormValues) async throws -> UploadReviewModel {
+        let model: UploadReviewModel = try await .init(job, file(job, values), visitor, jobs)
+        guard case .readings(let found) = model.content, let zone = found.proposedZone else {
+            return model
+        }
+        var choices: ReadChoices = model.choices
+        choices.timeZone = zone
+        let local: UploadedFile = .init(
+            path: jobs.files.file(job.id), account: job.account, choices: choices,
+            replaces: model.replaces)
+        var localModel: UploadReviewModel = try await .init(job, local, visitor, jobs)
+        localModel.assumedZone = zone
+        return localModel
     }
 
     func download(_ list: ReviewExport.List, _ id: String, _ values: FormValues) async throws

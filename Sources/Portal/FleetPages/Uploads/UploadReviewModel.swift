@@ -24,10 +24,14 @@ struct UploadReviewModel {
     var replaces = false
     var mayServeClients = false
     var deviceNames: [String] = []
+    /// The devices' time zone, if it applies because neither the file nor the user named one.
+    var assumedZone: String?
 
     /// Whether the choices are those of an earlier file with the same columns.
     var isRemembered: Bool {
-        choices.mapping != ReadChoices() && choices.mapping == job.choices.mapping
+        var mapping: ReadChoices = choices.mapping
+        if assumedZone != nil { mapping.timeZone = nil }
+        return mapping != ReadChoices() && mapping == job.choices.mapping
     }
 
     /// The figures that a confirmation refers to; empty if there are no exact ones.

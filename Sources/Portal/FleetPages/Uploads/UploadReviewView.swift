@@ -20,7 +20,7 @@ struct UploadReviewView {
             if !found.isWide {
                 subtitle.append(tr("{count} row", plural: "{count} rows", count: found.total))
             }
-            body = zoneProposal(found) + readings(found)
+            body = assumedZone + readings(found)
         case .devices(let found): body = DeviceReviewView(model: model, found: found).html
         case .unread(let problem, let outline):
             body = options(outline, nil).unread(problem, back: model.job.menu)
@@ -46,17 +46,17 @@ struct UploadReviewView {
                 link: plain.url(model.job.url)), .neutral)
     }
 
-    /// The user decides, since some loggers do count their days in UTC.
-    private func zoneProposal(_ found: ReadingsFindings) -> HTML {
-        guard let zone = found.proposedZone else { return .empty }
-        var local: ReadChoices = model.choices
-        local.timeZone = zone
+    /// Offers UTC, since some loggers do count their days in it.
+    private var assumedZone: HTML {
+        guard let zone = model.assumedZone else { return .empty }
+        var universal: ReadChoices = model.choices
+        universal.timeZone = "UTC"
         let text: HTML = tr(
             """
-            This file names no time zone, so it is read in UTC. Are its times local? <a>Read it in \
-            {zone}</a>.
-            """, ["zone": zone], link: local.url(model.job.url, replaces: model.replaces))
-        return .notice(text, .waiting)
+            This file names no time zone, so it is read in that of its devices: {zone}. You can \
+            <a>read it in UTC</a>, or choose another zone below.
+            """, ["zone": zone], link: universal.url(model.job.url, replaces: model.replaces))
+        return .notice(text, .neutral)
     }
 
     private func options(_ outline: ColumnOutline?, _ found: ReadingsFindings?)
