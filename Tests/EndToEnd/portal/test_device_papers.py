@@ -105,6 +105,22 @@ class DevicePaperTests(PortalNetwork):
             status, _, page = self.member(f"decliner{index}", signs).ask("GET", path)
             self.assertEqual((status, f'href="/my/papers/{first}"' in page), (200, is_shown))
 
+    def test_a_reviewer_asks_about_and_declines_only_the_ticked_devices(self):
+        (_, owner), (reviewer, auditor) = self.register("developer"), self.register("auditor")
+        roof, shed = self.roof(owner), self.device(owner, "shed")
+        path = f"/my/papers/{self.send_papers(owner, f'{roof};{shed}', reviewer)}"
+        user = self.member("ticker", auditor)
+        for choice in "askTicked", "declineTicked":
+            self.assertEqual(user.ask("POST", path, {"choice": choice, "note": "No tick"})[0], 422)
+        user.ask("POST", path, {"choice": "askTicked", "item": shed, "note": "Which shed?"})
+        self.assertIn(f"{shed}: Which shed?", user.ask("GET", path)[2])
+        decline = {"choice": "declineTicked", "item": shed, "note": "There is no shed"}
+        self.assertEqual(user.ask("POST", path, {**decline, "note": ""})[0], 422)
+        self.assertIn(f'name="devices" value="{shed}"', user.ask("POST", path, decline)[2])
+        user.ask("POST", path, {**decline, "sure": "yes"})
+        summaries = re.findall(r'name="item" value="(D\d+)"(.*?)</summary>', user.ask("GET", path)[2], re.DOTALL)
+        self.assertEqual([device for device, summary in summaries if "Declined" in summary], [shed])
+
     def test_a_double_click_asks_one_question(self):
         (_, owner), (reviewer, auditor) = self.register("developer"), self.register("auditor")
         device = self.roof(owner)

@@ -159,15 +159,23 @@ package struct CasesPage: VisitorPage {
     )
         async throws -> [String: String]
     {
-        guard choice != .ask else {
+        let ticked: DeviceRanges = .init(
+            values.all(DecisionView.tickName).compactMap { DeviceID(argument: $0) })
+        if choice.needsTicks, ticked.count == 0 {
+            return ["devices": Phrase("Tick at least one device.").localized]
+        }
+        guard !choice.asks else {
             guard values.filled("note") != nil else {
                 return ["note": Phrase("Write your question.").localized]
+            }
+            if choice.needsTicks {
+                values.set(["\(ticked.text): \(values.exact("note"))"], as: "note")
             }
             values.add(Procedure.send.rawValue, as: "do")
             values.add(number.urlText, as: "thread")
             return [:]
         }
-        let procedure: Procedure = choice == .decline ? .reject : .approve
+        let procedure: Procedure = choice.declines ? .reject : .approve
         values.add(procedure.rawValue, as: "do")
         values.add(number.urlText, as: "document")
         let thread: DocumentThread = try await business.thread(number)
@@ -178,18 +186,12 @@ package struct CasesPage: VisitorPage {
                     .localized
             ]
         }
-        if choice == .ticked {
-            chosen = DeviceRanges(
-                values.all(DecisionView.tickName).compactMap { DeviceID(argument: $0) })
-            guard chosen.count > 0 else {
-                return ["devices": Phrase("Tick the devices that you approve.").localized]
-            }
-        }
-        if choice == .ticked || chosen != thread.first.devices() {
+        if choice.needsTicks { chosen = ticked }
+        if choice.needsTicks || chosen != thread.first.devices() {
             values.add(chosen.text, as: "devices")
         }
         guard values.filled("note") == nil else { return [:] }
-        if choice == .decline || choice == .ticked && values.filled("declineOthers") == "yes" {
+        if choice.declines || choice == .ticked && values.filled("declineOthers") == "yes" {
             return ["note": Phrase("Say why you decline.").localized]
         }
         let model: PapersModel = try await .load(thread, chosen, on: self)

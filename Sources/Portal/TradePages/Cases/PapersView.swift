@@ -14,7 +14,11 @@ import Workflows
 struct PapersView {
     /// The values of the decision's buttons.
     enum Choice: String {
-        case ticked, all, ask, decline
+        case ticked, all, ask, askTicked, decline, declineTicked
+
+        var needsTicks: Bool { [.ticked, .askTicked, .declineTicked].contains(self) }
+        var asks: Bool { self == .ask || self == .askTicked }
+        var declines: Bool { self == .decline || self == .declineTicked }
     }
 
     /// The papers that a reviewer usually needs.
@@ -103,7 +107,7 @@ struct PapersView {
             .stat(tr("Usual papers sent"), sent, note: shared),
             .stat(
                 tr("Devices to look at closely"),
-                isUnscreened && doubtful == 0 ? "–" : "\(doubtful)",
+                (isUnscreened || !isReviewer) && doubtful == 0 ? "–" : "\(doubtful)",
                 note: isReviewer ? screen : .empty),
         ]
     }
@@ -230,10 +234,28 @@ struct PapersView {
                     Choice.ticked.rawValue, tr("Approve the ticked devices"),
                     isPrimary: prefersTicks && undecided > 0), at: prefersTicks ? 0 : 1)
         }
-        let decline: HTML = tr(
-            "Decline {count} device", plural: "Decline {count} devices", count: count - approved)
-        return approvals + [.init(Choice.ask.rawValue, tr("Ask the owner"))]
-            + (approved < count ? [.init(Choice.decline.rawValue, decline, isGrave: true)] : [])
+        return approvals + questionButtons + declineButtons
+    }
+
+    private var questionButtons: [DecisionView.Button] {
+        guard model.devices.count > 1 else {
+            return [.init(Choice.ask.rawValue, tr("Ask the owner"))]
+        }
+        return [
+            .init(Choice.askTicked.rawValue, tr("Ask about the ticked devices")),
+            .init(Choice.ask.rawValue, tr("Ask about all devices")),
+        ]
+    }
+
+    private var declineButtons: [DecisionView.Button] {
+        let open: Int = model.devices.count - approved
+        guard open > 0 else { return [] }
+        let label: HTML = tr(
+            "Decline {count} device", plural: "Decline all {count} devices", count: open)
+        let all: DecisionView.Button = .init(Choice.decline.rawValue, label, isGrave: true)
+        let ticked: DecisionView.Button = .init(
+            Choice.declineTicked.rawValue, tr("Decline the ticked devices"), isGrave: true)
+        return open > 1 ? [ticked, all] : [all]
     }
 
     /// By default an approval leaves out the readings before a device's registration.
