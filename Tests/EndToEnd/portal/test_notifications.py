@@ -179,8 +179,8 @@ class EventTests(NotifyingNetwork):
         agent, owner = self.member("agent", self.aggregator), self.member("owner", self.developer)
         buyer = self.member("buyer", self.buyer)
         device = self.produce(self.developer)
-        self.shown(owner, "Certificates for 50 kWh were issued to you")
-        self.shown(agent, "Certificates for 50 kWh were issued to your clients")
+        self.shown(owner, "total issued to you is 50 kWh")
+        self.shown(agent, "total issued to your clients is 50 kWh")
         year = time.gmtime().tm_year + 1
         entry = self.json("reservation", "ask", "--devices", device, "--from", f"{year}-02-01",
                           "--through", f"{year}-03-01", *self.buyer)["events"][0]["reservation"]

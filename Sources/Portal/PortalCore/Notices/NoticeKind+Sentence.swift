@@ -80,9 +80,15 @@ extension NoticeKind {
         case .registryRefused:
             Phrase("The registry refused your request for {amount} kWh", ["amount": amount])
         case .registryDeadline: Phrase("Reminder: {deadline}", ["deadline": name])
-        case .issued: Phrase("Certificates for {amount} kWh were issued to you", ["amount": amount])
+        // These two are a day's running total, which a correction does not reduce.
+        case .issued:
+            Phrase(
+                "The day’s total issued to you is {amount} kWh, before any withdrawals",
+                ["amount": amount])
         case .issuedToClients:
-            Phrase("Certificates for {amount} kWh were issued to your clients", ["amount": amount])
+            Phrase(
+                "The day’s total issued to your clients is {amount} kWh, before any withdrawals",
+                ["amount": amount])
         default: nil
         }
     }
