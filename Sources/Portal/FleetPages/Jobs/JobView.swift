@@ -86,7 +86,7 @@ struct JobView {
             return counts.recorded == 0
                 ? [] : [tr("Next, <a>upload their readings</a>.", link: .readings)]
         }
-        var lines: [HTML] = energy
+        var lines: [HTML] = energy + withdrawals
         if counts.held > 0 {
             lines.append(
                 tr(
@@ -149,6 +149,18 @@ struct JobView {
                 "{issued} kWh are issued, and {waiting} kWh wait.",
                 ["issued": issued, "waiting": waiting])
         ]
+    }
+
+    private var withdrawals: [HTML] {
+        guard let result = job.result, result.withdrawn > 0 else { return [] }
+        let readings: HTML = tr(
+            "{count} earlier reading was withdrawn, with its D-RECs.",
+            plural: "{count} earlier readings were withdrawn, with their D-RECs.",
+            count: result.withdrawn)
+        let loss: HTML = tr(
+            "{energy} kWh of other readings share these D-RECs, and are lost with them.",
+            ["energy": PhraseValue.number(result.lostWattHours.thousandth)])
+        return result.lostWattHours > 0 ? [readings, loss] : [readings]
     }
 
     private var issuance: [HTML] {

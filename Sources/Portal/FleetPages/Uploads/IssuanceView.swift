@@ -89,7 +89,8 @@ struct IssuanceView {
         ]
         facts += energies.filter { $1 > 0 }.map { ($0, "\(decimal: $1.thousandth)\u{A0}kWh") }
         if found.corrections.before > 0 {
-            let withdrawn = (found.corrections.before + WattHours.perDREC - 1) / WattHours.perDREC
+            let energy: UInt64 = found.corrections.before + found.result.lostWattHours
+            let withdrawn: UInt64 = (energy + WattHours.perDREC - 1) / WattHours.perDREC
             facts.append((tr("D-RECs withdrawn"), "≈ \(grouped: withdrawn)"))
         }
         return facts
