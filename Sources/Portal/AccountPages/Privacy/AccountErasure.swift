@@ -23,6 +23,15 @@ struct AccountErasure: VisitorPage {
             .note(note) + .button(tr("Erase private data"), .people, ["do": name], isGrave: true))
     }
 
+    /// An application is stored as a case, which erasing the profile does not reach.
+    private static var applicationAdvice: HTML {
+        tr(
+            """
+            If you applied for this account, your address, contact and papers are in the \
+            application’s case. Open it under <a>Cases</a>, and erase it there.
+            """, link: .cases)
+    }
+
     /// - Parameter done: makes the page that shows a notice.
     func perform(_ values: FormValues, done: (HTML) async throws -> PortalAnswer) async throws
         -> PortalAnswer
@@ -31,13 +40,15 @@ struct AccountErasure: VisitorPage {
         try require(visitor.isClient ? [] : .admin)
         let roots: Set<Digest> = try await profileRoots()
         guard !roots.isEmpty else {
-            return try await done(.notice(tr("This account has never had a profile."), .neutral))
+            let absence: HTML = tr("This account has never had a profile.")
+            return try await done(.notice(.sentences([absence, Self.applicationAdvice]), .neutral))
         }
         guard ConfirmationPage.isConfirmed(values) else { return question(values) }
         for root in roots {
             try await client.eraseProfile(root: root, by: visitor.key)
         }
-        return try await done(.done(tr("The private data is erased.")))
+        let advice: HTML = .notice(Self.applicationAdvice, .neutral)
+        return try await done(.done(tr("The private data is erased.")) + advice)
     }
 
     private func question(_ values: FormValues) -> PortalAnswer {
