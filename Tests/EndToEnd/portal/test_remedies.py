@@ -6,6 +6,7 @@ import re
 
 from harness.far_inputs import PageParser
 from harness.portal_client import Client, PortalNetwork
+from harness.processes import poll
 from harness.running_network import REFUSED
 
 
@@ -58,6 +59,9 @@ class OwnerRemedyTests(RemedyNetwork):
             self.assertEqual((status, "(refusal" in page), (200, False))
         closed = self.record(f"devices/{sold}")
         self.assertEqual((closed["status"], closed["buyer"]), ("closed", buyer_id))
+        takeover = f"/my/devices?sold={sold}"
+        poll("the buyer is notified", lambda: takeover in buyer.ask("GET", "/my/notifications")[2])
+        self.assertEqual(form(buyer.ask("GET", takeover)[2], do="takeOver")["sold"], sold)
 
         for name, value in ("sold", "D999"), ("sold", "roof"), ("ownName", "x" * 65):
             self.assertEqual(problems(buyer.ask("POST", "/my/devices", {**taking, name: value})[2]), {name})
@@ -67,7 +71,7 @@ class OwnerRemedyTests(RemedyNetwork):
             self.assertEqual(problems(buyer.ask("POST", "/my/devices", taking)[2]), set())
         (successor,) = self.record(f"devices?owner={buyer_id}")["items"]
         self.assertEqual((successor["predecessor"], successor["countsFrom"], successor["meterHash"]),
-                         (sold, "2023-06-03T00:00:00Z", closed["meterHash"]))
+                         (sold, "2023-06-02T21:00:00Z", closed["meterHash"]))
         self.assertIn("BOUGHT", buyer.ask("GET", f"/my/devices/{successor['id']}")[2])
         self.assertIn(f'href="/devices/{successor["id"]}"', seller.ask("GET", place)[2])
         self.assertEqual(problems(buyer.ask("POST", "/my/devices", {**taking, "number": "5a" * 16})[2]), {"sold"})
@@ -121,7 +125,9 @@ class OwnerRemedyTests(RemedyNetwork):
         account, signing = self.register("developer")
         administrator = self.member("administrator", signing)
         erasure = form(administrator.ask("GET", "/my/people")[2], do="eraseProfile")
-        self.assertNotIn('name="sure"', administrator.ask("POST", "/my/people", erasure)[2])
+        page = administrator.ask("POST", "/my/people", erasure)[2]
+        self.assertNotIn('name="sure"', page)
+        self.assertRegex(page, r'class="notice[^\n]*href="/my/cases"')
         for name in "old", "new":
             self.drec("account", "profile", "commit", f"contact={name}@example.org", "--save", self.path(name),
                       *signing)

@@ -40,13 +40,9 @@ struct DeviceSale: VisitorPage {
         } catch let unclear as UnclearName {
             throw DeviceFields.problem("buyer", unclear.phrase)
         }
-        let start: Timestamp? = try DeviceFields.start("soldOn", values, now: model.now)
-        if let start, start > model.now {
-            throw DeviceFields.problem(
-                "soldOn", Phrase("{day} is in the future.", ["day": CivilDay(start)]))
-        }
+        let start: Timestamp? = try await cut(model, values)
         guard ConfirmationPage.isConfirmed(values) else {
-            return try await question(model, buyer: buyer, from: start ?? model.now, values)
+            return try await question(model, buyer: buyer, from: start, values)
         }
         let sale: ProtoCloseDevice = DeviceEditor.sale(of: model.device.id, to: buyer, from: start)
         let seller: Signer = context.signer(model.device.owner, visitor.key)
@@ -57,20 +53,39 @@ struct DeviceSale: VisitorPage {
         return try await done(notice)
     }
 
+    /// The time from which the energy is the buyer's; nil for now.
+    private func cut(_ model: DeviceModel, _ values: FormValues) async throws -> Timestamp? {
+        guard let typed = try DeviceFields.start("soldOn", values, now: model.now) else {
+            return nil
+        }
+        let day: CivilDay = .init(typed)
+        let start: Timestamp =
+            values["soldOn"] == day.text
+            ? try await LocalZone.start(of: day, at: model.device, client) : typed
+        guard start <= model.now else {
+            throw DeviceFields.problem("soldOn", Phrase("{day} is in the future.", ["day": day]))
+        }
+        return start
+    }
+
     private func question(
-        _ model: DeviceModel, buyer: AccountID, from start: Timestamp, _ values: FormValues
+        _ model: DeviceModel, buyer: AccountID, from start: Timestamp?, _ values: FormValues
     ) async throws -> PortalAnswer {
         let id: DeviceID = model.device.id
         let names: AccountNames = try await client.names(of: [buyer])
-        let sentence: HTML = tr(
+        let effect: HTML = tr(
             """
-            {device} is closed permanently, and its energy from {day} on belongs to {buyer} \
-            ({account}). Reservations and attested pools do not pass to the buyer.
+            {device} is closed permanently, and its later energy belongs to {buyer} ({account}). \
+            Reservations and attested pools do not pass to the buyer.
             """,
             [
-                "device": HTML(user: model.name ?? id.description), "day": CivilDay(start),
+                "device": HTML(user: model.name ?? id.description),
                 "buyer": HTML(user: names[buyer]), "account": buyer.description,
             ])
+        let time: HTML =
+            start.map { tr("The sale takes effect on {time}.", ["time": HTML.time($0)]) }
+            ?? tr("The sale takes effect at the moment when you confirm it.")
+        let sentence: HTML = .sentences([effect, time])
         // A name could match another account by the time of the confirmation.
         var fields: FormValues = values
         fields.set([buyer.description], as: "buyer")
@@ -97,7 +112,8 @@ struct DeviceSale: VisitorPage {
             .devices, tr("Take it over"), isPrimary: false,
             HTML.formNumber + .hidden("do", takeOverName) + values.html(fields, problems))
         return .folded(
-            tr("Take over a device that you bought"), isOpen: values["do"] == takeOverName,
+            tr("Take over a device that you bought"),
+            isOpen: values["do"] == takeOverName || values.filled("sold") != nil,
             .note(note) + form)
     }
 

@@ -184,6 +184,10 @@ struct LedgerNews: Equatable, Sendable {
             return moved.created.filter { $0.status == .retired }
                 .map { to($0.owner, .certificatesWithdrawn, count($0.range)) }
         case (.sold(let sale), _): return [to(sale.seller, .certificatesSold, count(sale.range))]
+        case (.deviceChanged, .closeDevice(let sale)) where sale.buyer > 0:
+            var news: Self = to(sale.buyer, .deviceSold)
+            news.page = PortalURL.devices.with("sold", DeviceID(sale.device).description).at("more")
+            return [news]
         case (.unitsMoved(let moved), _): return [to(moved.to, .unitsReceived, moved.micro)]
         case (.reservationChanged, .reserve(let request)):
             return [Self(kind: .reservationRequested, audience: .deviceOwners(request.devices))]

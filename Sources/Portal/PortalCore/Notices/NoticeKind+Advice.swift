@@ -67,6 +67,8 @@ extension NoticeKind {
             Phrase("Readings may be missing or incorrect. Check the source and its meters.")
         case .sourceNewSites, .sourceUnknownDevices:
             Phrase("Register or link the devices, so that their energy is recorded.")
+        case .deviceSold:
+            Phrase("Take the device over, so that you can record its energy.")
         case .readingsHeld:
             Phrase(
                 "These readings earn no certificates until a reviewer releases them. Check them.")

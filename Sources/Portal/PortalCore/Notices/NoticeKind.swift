@@ -35,7 +35,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     case registryStep, registryReminder, registrarSilent, issuedAsDeclared
     case sponsorOffered, clientJoined, clientLeft, shareReceived, productLineStopped,
         paymentsRefused
-    case deviceUnconfirmed
+    case deviceUnconfirmed, deviceSold
 
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
@@ -98,6 +98,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             Rule(.administration, [.devices, .attesting], .singleUntilMany, .papers)
         case .caseMessage: Rule(.administration, .admin, .singleUntilMany, .cases)
         case .deviceUnconfirmed: Rule(.security, .admin, .singleUntilMany, .cases)
+        case .deviceSold: Rule(.administration, .devices, .singleUntilMany, .devices)
         case .reportReceived: Rule(.administration, .admin, .summed, .cases)
         case .portalRestored, .loginLocked: Rule(.security, .admin, .single, .help.at("restored"))
         case .webhookAdded: Rule(.security, .admin, .single, .webhooks)

@@ -1,10 +1,10 @@
-import Client
+package import Client
 import Intake
 import Ledger
-import Primitives
+package import Primitives
 
-/// Finds the time zone to propose for a file that states none.
-enum LocalZone {
+/// Finds the devices' time zone for files and days that state none.
+package enum LocalZone {
     /// A proposal must hold for all devices of a file, so larger fleets get none.
     private static let deviceLimit: Int = 1_000
 
@@ -27,6 +27,16 @@ enum LocalZone {
             of: Array(forecast.series.keys))
         // After readings in UTC, a change of zone would leave a gap or an overlap.
         return latest.values.allSatisfy { hasWholeDays($0, in: zone) } ? zone.name : nil
+    }
+
+    /// The device's own midnight, unless its zone is unknown or its readings follow UTC days.
+    package static func start(of day: CivilDay, at device: V1.Device, _ client: NodeClient)
+        async throws -> Timestamp
+    {
+        guard let name = zoneName(of: device), let zone = Zone(name) else { return day.start }
+        let latest: V1.Reading? = try await client.first(.readings(of: device.id))
+        if let end = latest?.end, CivilDay(end).start == end { return day.start }
+        return LocalDay(day).start(in: zone)
     }
 
     private static func zoneName(of device: V1.Device) -> String? {
