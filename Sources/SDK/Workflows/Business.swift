@@ -123,6 +123,7 @@ package struct Business: Sendable {
         case .approve: try await consequences(ofApproving: &input)
         case .publishInspection: try await ownInspection(&input).consequencesOfPublishing()
         case .reject: try await consequences(ofRejecting: &input)
+        case .deliver: try await consequences(ofDelivering: &input)
         case .replace: try await consequences(ofReplacing: &input)
         case .changeSponsor: try await consequences(ofLeaving: &input)
         case .withdrawReadings: try await consequences(ofWithdrawing: &input)

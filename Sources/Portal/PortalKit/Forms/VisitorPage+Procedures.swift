@@ -202,8 +202,18 @@ extension Procedure {
                         ? tr("Yes, replace them") : tr("Yes, waive them")
                 )
             }
+        case .deliver: (Self.deliveryQuestion(effects), tr("Yes, deliver"))
         default: saleConfirmation(of: values)
         }
+    }
+
+    private static func deliveryQuestion(_ effects: Phrase?) -> HTML {
+        let warning: HTML = tr(
+            """
+            A delivery cannot be undone. Unless you have recorded a payment, it also records the \
+            whole invoice as received.
+            """)
+        return .sentences([effects.map { HTML($0) } ?? .empty, warning])
     }
 
     private func saleConfirmation(of values: FormValues) -> (question: HTML, yes: HTML)? {
@@ -217,15 +227,6 @@ extension Procedure {
                     filled or its period ends. You cannot take them back yourself.
                     """
                 ), tr("Accept the terms")
-            )
-        case .deliver:
-            (
-                tr(
-                    """
-                    A delivery cannot be undone. Unless you have recorded a payment, it also \
-                    records the whole invoice as received.
-                    """
-                ), tr("Yes, deliver")
             )
         case .cancel:
             (
