@@ -64,7 +64,7 @@ struct GenerationView {
             point(
                 evidence.fitsDevices,
                 evidence.fitsDevices
-                    ? tr("It fits the devices") : tr("It is unusual for the devices"),
+                    ? tr("It is possible for the devices") : tr("It is unusual for the devices"),
                 tr(
                     "{energy} kWh per kW a day. Most devices give 2 to 6.",
                     ["energy": PhraseValue.number(((wattHours + 50) / 100).decimal(places: 1))]))
