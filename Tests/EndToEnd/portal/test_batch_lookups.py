@@ -116,13 +116,15 @@ class BatchLookupTests(PortalNetwork):
         page = cai.ask("GET", cai.upload(OWN + daily(devices, 1))[1])[2]
         self.assertIn("Use the name that you registered it with", words(page))
 
-    def test_a_review_makes_at_most_twenty_requests(self):
+    def test_a_review_makes_at_most_ten_requests(self):
         """A file without a time zone is read twice: in UTC, and then in its devices' zone."""
         _, owner, names, _ = self.fleet(201)
         ann = self.member("ann", owner)
-        page = ann.ask("GET", ann.upload(OWN + daily(names, 1))[1])[2]
-        self.assertIn("Issue 402 D-RECs", words(page))
-        self.assertIn(int(ann.headers["Server-Timing"].removeprefix("node-requests;desc=")), range(5, 21))
+        job = ann.upload(OWN + daily(names, 1))[1]
+        for query, passes in ("?time-zone=UTC", 1), ("", 2):
+            self.assertIn("Issue 402 D-RECs", words(ann.ask("GET", job + query)[2]))
+            requests = int(ann.headers["Server-Timing"].removeprefix("node-requests;desc="))
+            self.assertIn(requests, range(5, 10 * passes + 1))
 
     def test_a_shared_file_finds_its_clients_and_marks_the_one_with_refused_rows(self):
         aggregator, keys = self.register("aggregator")

@@ -72,6 +72,11 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         fileprivate static var login: Rule { .init(.security, .all, .single, .settings) }
         fileprivate static var loss: Rule { .init(.security, .trading, .summed, .certificates) }
         fileprivate static var holdings: Rule { .init(.trading, .trading, .summed, .certificates) }
+        fileprivate static var vote: Rule { .init(.administration, .admin, .summed, .network) }
+        fileprivate static var heldReadings: Rule { .init(.readings, .metering, .summed, .reviews) }
+        fileprivate static var sanction: Rule {
+            .init(.security, [.admin, .devices], .single, .projects)
+        }
         fileprivate static var standing: Rule {
             .init(.security, [.trading, .attesting], .summed, .certificates)
         }
@@ -87,8 +92,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .accountApproved, .accountSuspended: Rule(.security, .all, .single, .overview)
         case .passwordChanged, .codesTurnedOn, .codesTurnedOff, .mailRejected: .login
         case .recoveryPending, .recoveryChanged, .sponsorOffered: .keys
-        case .pageWithdrawn, .deviceSuspended, .deviceReinstated:
-            Rule(.security, [.admin, .devices], .single, .projects)
+        case .pageWithdrawn, .deviceSuspended, .deviceReinstated: .sanction
         case .requestReceived, .saleMessage: Rule(.trading, .trading, .singleUntilMany, .sales)
         case .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
             .paymentDue, .paymentOverdue, .invoiceDue:
@@ -121,8 +125,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .sourceStopped, .sourceReset, .sourceUnknownDevices, .sourceNewSites, .sourceSilent,
             .sourceRefused, .sourceDiffers:
             Rule(.readings, [.admin, .devices, .metering], .single, .sources)
-        case .readingsHeld, .readingsReleased, .readingsRejected:
-            Rule(.readings, .metering, .summed, .reviews)
+        case .readingsHeld, .readingsReleased, .readingsRejected: .heldReadings
         case .readingsAttested, .attestationRevoked: Rule(.readings, .metering, .summed, .market)
         case .issued: Rule(.issuance, [.metering, .trading], .daily, .certificates)
         case .issuedToClients: Rule(.issuance, [.metering, .trading], .daily, .clients)
@@ -135,8 +138,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .applicationAccepted, .applicationDeclined: .applicationAnswer
         case .tokenExpiring: Rule(.administration, .admin, .single, .people)
         case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
-        case .proposalMade, .votingOpen, .suspendedAlone, .accountPending:
-            Rule(.administration, .admin, .summed, .network)
+        case .proposalMade, .votingOpen, .suspendedAlone, .accountPending: .vote
         case .authorityChangeProposed, .networkStalled, .networkResumed, .megawattApproved,
             .registrarSilent:
             Rule(.administration, .admin, .single, .network)
