@@ -6,7 +6,9 @@ import Testing
 import Wire
 
 @testable import FleetPages
+@testable import PortalCore
 @testable import PortalImports
+@testable import PortalKit
 @testable import PortalSamples
 @testable import PortalSite
 
@@ -123,5 +125,30 @@ struct OverviewTests {
         var model = try model(kind)
         model.account.status = .pending
         expect(model, shows: "0 of", "Your turn", "not approved yet")
+    }
+
+    @Test("Only a user who may sell is led to publish, and a client is offered both ways")
+    func selling() throws {
+        var model = try model(.developer, scale: 1)
+        let device = DeviceProgress(DeviceID(1), owner: AccountID(2), watts: 1, recorded: 95_000)
+        model.progress = .init([device])
+        model.possibleSeller = "Agent"
+        #expect(model.isAboutToPublish)
+        #expect(OverviewView(model: model).page.markup.contains("/my/people#delegates"))
+        model.isClient = true
+        model.account.roles = [.devices, .metering]
+        #expect(!OverviewView(model: model).page.markup.contains("/my/projects/new"))
+    }
+
+    @Test("An aggregator that may not sell is led to invite its clients")
+    func invitation() throws {
+        var model = try model(.aggregator)
+        let device = DeviceProgress(DeviceID(1), owner: AccountID(3), watts: 1, recorded: 95_000)
+        model.progress = .init([device])
+        model.clients = [try FleetSamples.account(3, "Farm", scale: 1)]
+        model.clients[0].roles = [.devices, .metering]
+        #expect(model.nextOfChecklist == nil)
+        model.clients[0].invitation = try Sample.key(1)
+        #expect(model.nextOfChecklist?.action.path.text == "/my/clients")
     }
 }

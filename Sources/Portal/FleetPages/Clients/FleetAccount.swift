@@ -36,7 +36,7 @@ package struct FleetAccount: Sendable {
     var refusedRows = 0
     var sources: [SourceProblem] = []
     /// The key of its first user, until that user has joined.
-    var invitation: PublicKey?
+    package var invitation: PublicKey?
 }
 
 extension FleetAccount {

@@ -43,7 +43,7 @@ struct AttentionList {
             if let index = entries.firstIndex(where: \.item.isStep) {
                 next = Self.card(for: entries.remove(at: index))
             } else if let step = model.nextOfChecklist {
-                next = Self.card(for: (step, nil))
+                next = Self.card(for: (step, nil), or: sellingThroughOther)
             } else if !entries.contains(where: { $0.item.tone == .bad }) {
                 let turn: (title: Phrase, detail: Phrase) = model.othersTurn
                 next = Self.card(
@@ -60,10 +60,16 @@ struct AttentionList {
             next + urgent + checklist, aside: "<div class=\"stack\">\(aside)\(others)</div>")
     }
 
-    private static func card(for entry: Entry) -> HTML {
+    private var sellingThroughOther: HTML {
+        guard let name = model.possibleSeller else { return .empty }
+        let label: HTML = tr("Or let {name} sell for you", ["name": HTML(user: name)])
+        return " " + .linkButton(.people.at("delegates"), label)
+    }
+
+    private static func card(for entry: Entry, or alternative: HTML = .empty) -> HTML {
         card(
             tr("Your next step"), entry.item.heading(for: entry.client), entry.item.detail,
-            entry.item.button(for: entry.client, isPrimary: true))
+            entry.item.button(for: entry.client, isPrimary: true) + alternative)
     }
 
     private static func card(

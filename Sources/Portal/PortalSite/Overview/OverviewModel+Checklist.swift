@@ -103,23 +103,36 @@ extension OverviewModel {
         let maySell: Bool =
             clients.isEmpty || account.totals.devices.active > 0
             || clients.contains { $0.roles?.contains(.trading) == true }
-        guard maySell else {
-            return [
-                Step(
-                    Phrase("Your clients sell, or let you sell"), Business.sellingAdvice,
-                    isDone: hasPassedOn)
-            ]
+        guard maySell, !isClient || account.roles?.contains(.trading) == true else {
+            return [sellingByClients(isDone: hasPassedOn)]
         }
         return [
             Step(
                 Phrase("Publish a project"),
                 Phrase("Buyers find your energy by its page and price."),
                 isDone: milestones.hasProject || milestones.sellsThroughSponsor || hasPassedOn,
-                at: milestones.hasProject ? .projects : .project(nil), roles: .devices),
+                at: milestones.hasProject ? .projects : .project(nil), roles: [.devices, .trading]),
             Step(
                 Phrase("A buyer orders and pays"), Phrase("You are notified of each request."),
                 isDone: hasPassedOn),
         ]
+    }
+
+    /// A client without a login can neither sell nor give access, so its invitation comes first.
+    private func sellingByClients(isDone: Bool) -> Step {
+        guard clients.contains(where: { $0.invitation != nil }) else {
+            return Step(
+                Phrase("Your clients sell, or let you sell"), Business.sellingAdvice, isDone: isDone
+            )
+        }
+        return Step(
+            Phrase("Invite your clients"),
+            Phrase(
+                """
+                You may not sell for them yet. Send each one its invitation link. It then gives \
+                you access to its certificates, or sells them itself.
+                """
+            ), isDone: isDone, at: .clients, roles: .admin)
     }
 
     private var buying: [Step] {

@@ -54,15 +54,23 @@ extension OverviewModel {
         return steps.map(\.asStep)
     }
 
-    /// The checklist's step, if it is this user's. Energy that waits does not hold up a first sale.
-    var nextOfChecklist: Attention? {
+    /// Energy that waits does not hold up a first sale.
+    private var dueStep: Checklist.Step? {
         var step: Checklist.Step? = checklist.current
         if generates, totals.held(.available) > 0,
             !progress.groups.contains(where: { $0.reason == .withReviewer })
         {
             step = checklist.steps.first { !$0.isDone && $0.page != nil }
         }
-        guard let step, let page = step.page, account.roles?.isSuperset(of: step.roles) == true
+        return step
+    }
+
+    var isAboutToPublish: Bool { dueStep?.page?.text == PortalURL.project(nil).text }
+
+    /// The checklist's step, if it is this user's.
+    var nextOfChecklist: Attention? {
+        guard let step = dueStep, let page = step.page,
+            account.roles?.isSuperset(of: step.roles) == true
         else { return nil }
         return Attention(.check, .good, step.title, step.detail, step.title, to: page)
     }

@@ -44,6 +44,8 @@ struct OverviewModel: Sendable {
     var sales: [OpenSale] = []
     /// Whether the user acts for a client.
     var isClient: Bool = false
+    /// The name of an account that manages this one's devices, but may not sell for it.
+    var possibleSeller: String?
     var isMember: Bool = false
     /// The proposals that await this member's vote.
     var votes: Int = 0

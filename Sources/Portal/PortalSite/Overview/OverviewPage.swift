@@ -40,6 +40,7 @@ struct OverviewPage: VisitorPage {
         if visitor.isInitiative || visitor.isMember { try await addNetwork(to: &model) }
         try await addProgress(to: &model)
         try await addSales(to: &model)
+        if model.isAboutToPublish { model.possibleSeller = try await possibleSeller() }
         if ClientsPage(visit: visit).decidesApplications {
             model.applications = try await store.applications().count
         }
@@ -79,6 +80,16 @@ struct OverviewPage: VisitorPage {
     func issue(_ form: FileForm) async throws -> PortalAnswer {
         guard form.values["do"] == Procedure.issue.rawValue else { return .redirect(.overview) }
         return try await perform(form, at: .overview, again: page)
+    }
+
+    private func possibleSeller() async throws -> String? {
+        guard !visitor.isClient, visitor.roles.contains(.admin) else { return nil }
+        let all: [V1.Delegation] = try await client.all(.delegations(of: visitor.account))
+        let manager: V1.Delegation? = all.first {
+            $0.validUntilEntry == nil && $0.roles.contains(.devices) && !$0.roles.contains(.trading)
+        }
+        guard let id = manager?.delegate else { return nil }
+        return try await client.names(of: [id])[id]
     }
 
     private func addNetwork(to model: inout OverviewModel) async throws {

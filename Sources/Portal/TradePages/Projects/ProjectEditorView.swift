@@ -19,6 +19,8 @@ struct ProjectEditorView {
     var offersIRECs: Bool = false
     /// Whether some of its clients do not let it sell.
     var lacksMandates: Bool = false
+    /// Whether the user's roles allow answering the orders that the page brings.
+    var mayAnswerOrders: Bool = true
     /// The number of devices without a page that the drafts leave out.
     var unsearchedDevices: Int = 0
 
@@ -48,13 +50,30 @@ struct ProjectEditorView {
             published == nil ? Phrase("New project page") : Phrase("Project page"),
             menu: .projects,
             subtitle: tr("Everything on it is public, and shown as your own statement."),
-            body: state.notice + suggestions
+            body: state.notice + warning + suggestions
                 + (lacksMandates ? .notice(HTML(Business.sellingAdvice), .neutral) : .empty)
                 + "<section>\(main)</section>" + erasure)
     }
 
+    private var warning: HTML {
+        guard !mayAnswerOrders else { return .empty }
+        return .notice(
+            tr(
+                """
+                You cannot see or answer this page’s orders. Publish it only if somebody with \
+                access to this account’s certificates can log in.
+                """
+            ), .waiting)
+    }
+
     private var suggestions: HTML {
         guard published == nil else { return .empty }
+        if drafts.isEmpty, lacksMandates {
+            return .notice(
+                tr(
+                    "None of the devices that you may sell for lacks a page. See your <a>clients</a>.",
+                    link: .clients), .waiting)
+        }
         guard !drafts.isEmpty else {
             return .notice(
                 tr(

@@ -39,6 +39,7 @@ struct ProjectsPage: VisitorPage {
         var view: ProjectEditorView = ProjectEditorView(state: form)
         view.declared = try await client.get(.account(visitor.account)).declared
         view.offersIRECs = visitor.networkUsesRegistries
+        view.mayAnswerOrders = visitor.roles.contains(.trading)
         if id == "new" {
             let taken: Set<DeviceID> = Set(try await ownPages().flatMap(\.devices.all.devices))
             let clients: [V1.ClientAccount] =
