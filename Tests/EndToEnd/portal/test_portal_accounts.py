@@ -169,7 +169,9 @@ class PortalAccountTests(PortalNetwork):
         agent.ask("POST", "/my/act", {"account": account})
         order = {"deed": "use", "share": "100", "beneficiary": "Fay", "location": "UGA", "purpose": "Light"}
         self.assertNotIn("from now on", agent.ask("POST", "/my/orders", order)[2])
-        fay.ask("POST", "/my/people", {"delegate": "A2", "lent": "most"})
+        extended = fay.ask("POST", "/my/people", {"delegate": "A2", "lent": "trading", "do": "extend"})[2]
+        self.assertIn('<option value="site"', extended.split('value="same"')[1].split("</select>")[0])
+        self.assertNotIn('value="most"', extended.split('value="same"')[1].split("</select>")[0])
         self.assertIn("from now on", agent.ask("POST", "/my/orders", order)[2])
         key = re.search(r'name="end" value="([0-9a-f]{64})"', fay.ask("GET", "/my/orders")[2]).group(1)
         self.assertIn("The order has ended", fay.ask("POST", "/my/orders", {"end": key})[2])

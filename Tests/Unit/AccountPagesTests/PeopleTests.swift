@@ -68,6 +68,8 @@ struct PeopleTests {
             read("do=program&program=x&lent=trading&days=0")
                 == .createToken(name: "x", .trading, days: nil))
         #expect(read("delegate=A2&lent=all") == .delegate([]))
+        #expect(read("delegate=A2&lent=trading&do=extend") == .extendAccess(.trading))
+        #expect(read("delegate=A2&lent=same") == .extendAccess([]))
         #expect(
             read("name=Bob&role=owner")
                 == .invalid(field: "role", Phrase("Choose one of the options.")))

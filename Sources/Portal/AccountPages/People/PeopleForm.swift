@@ -13,12 +13,15 @@ enum PeopleForm: Equatable {
     case createToken(name: String, KeyRoles, days: UInt64?)
     /// No roles end the delegation.
     case delegate(KeyRoles)
+    /// Adds to the roles that the delegate has now.
+    case extendAccess(KeyRoles)
     /// - Parameter keepsCreated: whether the holder's tokens, invitations and orders stay.
     case endAccess(PublicKey, keepsCreated: Bool)
     case requireCodes(Bool)
     case invalid(field: String, Phrase)
 
     private static let nameLimit = 100
+    private static let unchanged: String = "same"
 
     init(_ values: FormValues) {
         if let key = PublicKey(hex: values["remove"]) {
@@ -34,7 +37,9 @@ enum PeopleForm: Equatable {
                 ? .invalid(field: "program", Phrase("Enter a name."))
                 : .createToken(name: name, roles, days: days)
         } else if values.filled("delegate") != nil {
-            self = .delegate(RoleChoice.forDelegates.roles(chosen: values["lent"]) ?? [])
+            let roles: KeyRoles = RoleChoice.forDelegates.roles(chosen: values["lent"]) ?? []
+            let keepsRoles: Bool = values["do"] == "extend" || values["lent"] == Self.unchanged
+            self = keepsRoles ? .extendAccess(roles) : .delegate(roles)
         } else if !(1...PeopleForm.nameLimit).contains(values["name"].unicodeScalars.count) {
             self = .invalid(
                 field: "name",
@@ -53,6 +58,16 @@ enum PeopleForm: Equatable {
 
     static var delegateFields: [HTML.FormField] {
         [.account("delegate"), RoleChoice.forDelegates.field("lent")]
+    }
+
+    /// The present roles come first, since they may be none of the usual choices.
+    static func accessField(present: KeyRoles) -> HTML.FormField {
+        let others: [RoleChoice] = RoleChoice.forDelegates.filter { $0.roles != present }
+        let options: [(String, Phrase)] =
+            [(unchanged, present.phrase)] + others.map { ($0.rawValue, $0.phrase) }
+        return .init(
+            "lent", tr("Roles"), .choice(options.map { ($0, $1.localized) }),
+            hint: tr("The account loses any role that your choice leaves out."))
     }
 
     static var tokenFields: [HTML.FormField] {

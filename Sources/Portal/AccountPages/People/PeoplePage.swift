@@ -38,6 +38,7 @@ struct PeoplePage: VisitorPage {
         case .invalid(let field, let problem):
             return try await page(values, problems: [field: problem.localized])
         case .delegate(let roles): return try await delegate(roles, values)
+        case .extendAccess(let roles): return try await delegate(roles, values, keepsRoles: true)
         case .endAccess(let key, let keepsCreated):
             let ending = AccessEnding(key: key, store: store, signer: signer)
             guard ConfirmationPage.isConfirmed(values) else {
@@ -74,16 +75,27 @@ struct PeoplePage: VisitorPage {
         }
     }
 
-    private func delegate(_ roles: KeyRoles, _ values: FormValues) async throws -> PortalAnswer {
+    private func delegate(_ roles: KeyRoles, _ values: FormValues, keepsRoles: Bool = false)
+        async throws -> PortalAnswer
+    {
         var problems: [String: String] = [:]
         guard let id = try await values.account("delegate", client, &problems) else {
             return try await page(values, problems: problems)
         }
+        let all: [V1.Delegation] = try await client.all(.delegations(of: visitor.account))
+        let present: KeyRoles =
+            all.first { $0.delegate == id && $0.validUntilEntry == nil }?.roles ?? []
+        let granted: KeyRoles = keepsRoles ? present.union(roles) : roles
+        if keepsRoles, granted == present { return try await page() }
         do {
-            try await signed(Administration.delegate(id, roles).action)
+            try await signed(Administration.delegate(id, granted).action)
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["delegate": reason.localized])
         }
-        return try await page(notice: .done(tr("The change is saved.")))
+        let lost: KeyRoles = present.subtracting(granted)
+        let loss: HTML = tr(
+            "The account no longer has this access: {roles}.", ["roles": lost.phrase])
+        let warning: HTML = lost.isEmpty ? .empty : .notice(loss, .waiting)
+        return try await page(notice: .done(tr("The change is saved.")) + warning)
     }
 }

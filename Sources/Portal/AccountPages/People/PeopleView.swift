@@ -62,12 +62,33 @@ struct PeopleView {
             let id = delegation.delegate
             return [
                 .cell(.account(id, model.names), detail: HTML(id.description)),
-                HTML(delegation.roles.phrase), endButton(["delegate": id.description]),
+                HTML(delegation.roles.phrase),
+                .row(sellButton(delegation) + endButton(["delegate": id.description])),
             ]
         }
         let title = tr("Other accounts with access")
         let columns = [tr("Account"), tr("Roles"), tr("Access")].map(HTML.Column.text)
-        return .card(title, .table(title, columns, rows, showsCaption: false))
+        let forms: [HTML] = model.isAdministrator ? model.delegations.map(accessForm) : []
+        return .card(
+            title, id: "delegates", .table(title, columns, rows, showsCaption: false) + "\(forms)")
+    }
+
+    private func sellButton(_ delegation: V1.Delegation) -> HTML {
+        guard model.isAdministrator, !delegation.roles.contains(.trading) else { return .empty }
+        let button: HTML = .button(
+            tr("Also let it sell"), .people,
+            ["do": "extend", "delegate": delegation.delegate.description, "lent": "trading"])
+        return .cell(button, detail: tr("It can then also transfer and redeem."))
+    }
+
+    private func accessForm(_ delegation: V1.Delegation) -> HTML {
+        let id: AccountID = delegation.delegate
+        let field: HTML.FormField = PeopleForm.accessField(present: delegation.roles)
+        let fields: HTML =
+            .hidden("delegate", id.description) + .fields([field], of: id.description)
+        return .folded(
+            tr("Change the access of {name}", ["name": HTML(user: model.names[id])]),
+            .form(.people, tr("Change access"), isPrimary: false, fields))
     }
 
     private func endButton(_ fields: KeyValuePairs<String, String>) -> HTML {
@@ -87,10 +108,10 @@ struct PeopleView {
         let delegate = HTML.folded(
             tr("Give another account access"), isOpen: problems["delegate"] != nil,
             .note(tr("An aggregator, for example, can then manage your devices and readings."))
-                + .note(tr("Your choice replaces the access that the account has now."))
+                + .note(tr("The account keeps any access that it has now."))
                 + .form(
                     .people, tr("Give access"), isPrimary: false,
-                    values.html(PeopleForm.delegateFields, problems)))
+                    .hidden("do", "extend") + values.html(PeopleForm.delegateFields, problems)))
         guard model.isOwnAccount else { return delegate }
         let fields: HTML =
             HTML.formNumber + .hidden("do", "program")
