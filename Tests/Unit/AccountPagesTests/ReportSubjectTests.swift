@@ -1,3 +1,4 @@
+import Markup
 import PortalKit
 import Primitives
 import Testing
@@ -11,5 +12,10 @@ struct ReportSubjectTests {
         #expect(ReportSubject("p101") == .pool(PoolID(101)))
         #expect(ReportSubject("Redemption statement #46") == .entry(LogIndex(46)))
         #expect(ReportSubject("the roof") == nil)
+    }
+
+    @Test("A number that is not the ledger's is shown as text")
+    func invoice() {
+        #expect(!HTML.documentFields(["about": "2027-001"]).isEmpty)
     }
 }

@@ -12,7 +12,9 @@ extension HTML {
             "devices": tr("Devices"), "recallOf": tr("Devices"), "declined": tr("Devices"),
             "bank": tr("Bank details"),
         ]
-        let about: HTML = fields["about"].flatMap(ReportSubject.init).map(\.link) ?? .empty
+        // A report may also name a number that is not the ledger's, such as an invoice's.
+        let subject: ReportSubject? = fields["about"].flatMap(ReportSubject.init)
+        let about: HTML = subject?.link ?? .prose(fields["about"])
         let accepted: Timestamp? = fields["termsAccepted"].flatMap { Timestamp(jsonText: $0) }
         let rows: [(HTML, HTML)] =
             [(tr("About"), about)] + labels.map { ($1, .prose(fields[$0])) } + [
