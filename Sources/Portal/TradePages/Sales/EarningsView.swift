@@ -9,6 +9,7 @@ import Workflows
 /// A seller's invoiced, received and overdue amounts.
 struct EarningsView {
     let earnings: Earnings
+    var account: AccountID?
 
     var page: PortalPage {
         let rows: [Earnings.Row] = earnings.rows
@@ -54,6 +55,8 @@ struct EarningsView {
             body: (earnings.incomplete > 0 ? .notice(gap, .waiting) : .empty)
                 + (hasOnlyShares
                     ? .empty : "\(totals)<section>\(table)</section>")
-                + SharesView(statements: earnings.statements, names: earnings.names).card)
+                + SharesView(
+                    statements: earnings.statements, names: earnings.names, account: account
+                ).card)
     }
 }

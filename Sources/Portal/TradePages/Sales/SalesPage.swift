@@ -173,7 +173,9 @@ struct SalesPage: VisitorPage {
         if format == "shares" {
             return .file(DelimitedText.bytes(of: earnings.statements.table), name: "shares.csv")
         }
-        guard format == "csv" else { return .page(EarningsView(earnings: earnings).page) }
+        guard format == "csv" else {
+            return .page(EarningsView(earnings: earnings, account: visitor.account).page)
+        }
         return .file(DelimitedText.bytes(of: earnings.table), name: "earnings.csv")
     }
 
