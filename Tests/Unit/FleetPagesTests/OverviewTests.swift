@@ -151,4 +151,21 @@ struct OverviewTests {
         model.clients[0].invitation = try Sample.key(1)
         #expect(model.nextOfChecklist?.action.path.text == "/my/clients")
     }
+
+    @Test("The parts of the waiting energy add up, by client and in the table")
+    func parts() throws {
+        var model = try model(.aggregator)
+        model.clients = try (3...9).map { try FleetSamples.account($0, "Farm \($0)") }
+        let devices: [DeviceProgress] = (UInt64(3)...9).map {
+            var device = DeviceProgress(
+                DeviceID($0), owner: AccountID($0), watts: 1, recorded: $0 * 1_000)
+            device.obstacle = .noPapers
+            device.blocked = device.recorded
+            return device
+        }
+        model.progress = .init(devices)
+        model.listedDevices = [devices[6]]
+        model.otherWaitingClients = 2
+        expect(model, shows: "D8 · 8 kWh", "2 more devices · 7 kWh", "6 more devices 0 33")
+    }
 }

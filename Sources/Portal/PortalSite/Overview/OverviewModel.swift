@@ -46,6 +46,8 @@ struct OverviewModel: Sendable {
     var isClient: Bool = false
     /// The name of an account that manages this one's devices, but may not sell for it.
     var possibleSeller: String?
+    /// The number of the user's other clients whose energy waits for the user.
+    var otherWaitingClients: Int = 0
     var isMember: Bool = false
     /// The proposals that await this member's vote.
     var votes: Int = 0

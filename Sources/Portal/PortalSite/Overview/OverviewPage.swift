@@ -39,6 +39,7 @@ struct OverviewPage: VisitorPage {
         }
         if visitor.isInitiative || visitor.isMember { try await addNetwork(to: &model) }
         try await addProgress(to: &model)
+        if visitor.isClient { model.otherWaitingClients = try await otherWaitingClients(of: model) }
         try await addSales(to: &model)
         if model.isAboutToPublish { model.possibleSeller = try await possibleSeller() }
         if ClientsPage(visit: visit).decidesApplications {
@@ -80,6 +81,19 @@ struct OverviewPage: VisitorPage {
     func issue(_ form: FileForm) async throws -> PortalAnswer {
         guard form.values["do"] == Procedure.issue.rawValue else { return .redirect(.overview) }
         return try await perform(form, at: .overview, again: page)
+    }
+
+    private func otherWaitingClients(of model: OverviewModel) async throws -> Int {
+        var others: OverviewModel = model
+        others.clients = try await FleetLoader(visit: visit).clients().filter {
+            $0.roles != nil && $0.id != visitor.account
+        }
+        guard !others.clients.isEmpty else { return 0 }
+        others.progress = try await progress(of: others.clients.map(\.id))
+        let due: [WaitingGroup] = others.waitingGroups.filter {
+            $0.group.wattHours > 0 && $0.step != nil && $0.isAllowed
+        }
+        return Set(due.map(\.group.owner)).count
     }
 
     private func possibleSeller() async throws -> String? {

@@ -27,7 +27,7 @@ struct OverviewView {
         let year = FormValues(encoded: "year=\(totals.year)")
         let waiting: WaitingView = .init(model: model)
         let sections: [HTML] = [
-            notice, .stats(figures),
+            notice, otherClients, .stats(figures),
             AttentionList(model: model).cards(around: model.checklist.card, beside: waiting.card),
             waiting.devices, model.news?.card ?? .empty,
             totals.vintages.isEmpty ? main : .split(main, aside: balance.card),
@@ -37,6 +37,16 @@ struct OverviewView {
         return PortalPage(
             Phrase("Overview"), menu: .overview, subtitle: subtitle, actions: actions,
             body: "\(sections)")
+    }
+
+    private var otherClients: HTML {
+        guard model.otherWaitingClients > 0 else { return .empty }
+        let text: HTML = tr(
+            "Energy of {count} other client waits for you. Your own account shows the steps.",
+            plural:
+                "Energy of {count} other clients waits for you. Your own account shows the steps.",
+            count: model.otherWaitingClients)
+        return .notice(text, .neutral)
     }
 
     /// Folded, so that the next step stays the page's subject.

@@ -12,6 +12,7 @@ import Wire
 /// The recorded energy, divided into what is issued and the reasons why the rest waits.
 struct WaitingView {
     private static let tones: [Tone] = [.sun, .blue, .neutral, .spent, .good, .waiting]
+    private static let namedGroups: Int = 5
 
     let model: OverviewModel
 
@@ -22,6 +23,10 @@ struct WaitingView {
 
     var figures: [HTML] {
         let why: HTML = tr("Not certificates yet. <a>Why?</a>", link: "#why")
+        // The issued energy also has open fractions, and the energy of withdrawn certificates.
+        let valid: UInt64 = model.totals.vintages.reduce(0) {
+            $0 + $1.issuedWattHours / WattHours.perDREC
+        }
         return [
             .stat(
                 tr("Recorded", context: "energy"), Self.exact(progress.recorded), unit: "kWh",
@@ -31,7 +36,7 @@ struct WaitingView {
                 note: progress.waiting > 0 ? why : .empty),
             .stat(
                 tr("Issued"), Self.exact(progress.issued), unit: "kWh",
-                note: tr("Only whole kWh are certificates")),
+                note: tr("{amount} whole kWh, after corrections and recalls", ["amount": valid])),
         ]
     }
 
@@ -63,18 +68,40 @@ struct WaitingView {
         )
     }
 
-    /// Explains the largest group, and counts the devices of the others.
+    /// Explains the largest group, and gives the energy of each part.
     private func details(of groups: [WaitingGroup]) -> HTML {
         let first: WaitingGroup = groups[0]
-        let devices: HTML =
-            first.client.map { "\(user: $0.name) · \(first.devices)" }
-            ?? .link(first.page, HTML(first.devices))
-        let others: Int = groups.dropFirst().reduce(0) { $0 + $1.group.devices.count }
-        return .small("\(devices) · \(first.explanation)")
-            + .small(
-                others > 0
-                    ? tr("{count} more device", plural: "{count} more devices", count: others)
-                    : .empty)
+        guard groups.count > 1 else { return .small("\(name(of: first)) · \(first.explanation)") }
+        var lines: [HTML] = groups.prefix(Self.namedGroups).map {
+            "\(name(of: $0)) · \(Self.exact($0.group.wattHours)) kWh"
+        }
+        lines[0] = "\(lines[0]) · \(first.explanation)"
+        let rest: [FleetProgress.Group] = groups.dropFirst(Self.namedGroups).map(\.group)
+        if !rest.isEmpty {
+            let count: Int = rest.reduce(0) { $0 + $1.devices.count }
+            let energy: UInt64 = rest.reduce(0) { $0 + $1.wattHours }
+            lines.append("\(Self.more(count)) · \(Self.exact(energy)) kWh")
+        }
+        return lines.map { HTML.small($0) }.joined(by: .empty)
+    }
+
+    private func name(of group: WaitingGroup) -> HTML {
+        group.client.map { "\(user: $0.name) · \(group.devices)" }
+            ?? .link(group.page, HTML(group.devices))
+    }
+
+    private static func more(_ count: Int) -> HTML {
+        tr("{count} more device", plural: "{count} more devices", count: count)
+    }
+
+    /// One row for the devices that are not listed, so that the rows add up to the total.
+    private var unlisted: [[HTML]] {
+        let listed: [DeviceProgress] = model.listedDevices
+        let count: Int = progress.devices.count - listed.count
+        guard count > 0 else { return [] }
+        let issued: UInt64 = listed.reduce(progress.issued) { $0 - $1.issued }
+        let waiting: UInt64 = listed.reduce(progress.waiting) { $0 - min($0, $1.waiting) }
+        return [[Self.more(count), .empty, Self.exact(issued), Self.exact(waiting)]]
     }
 
     /// Empty unless energy waits, or devices lack a required approval.
@@ -98,7 +125,7 @@ struct WaitingView {
                     .text(tr("Device")), .text(tr("Approval")), .number(tr("Issued, kWh")),
                     .number(tr("Waiting, kWh")),
                 ],
-                rows,
+                rows + unlisted,
                 total: [count, .empty, Self.exact(progress.issued), Self.exact(progress.waiting)],
                 showsCaption: false))
     }
