@@ -168,4 +168,11 @@ struct OverviewTests {
         model.otherWaitingClients = 2
         expect(model, shows: "D8 · 8 kWh", "2 more devices · 7 kWh", "6 more devices 0 33")
     }
+
+    @Test("A registry that is not a registrar yet has a step, and no link to requests")
+    func registrar() throws {
+        let model = try model(.registry)
+        #expect(model.nextOfChecklist != nil)
+        #expect(model.checklist.steps.last?.page == nil)
+    }
 }

@@ -78,6 +78,7 @@ extension OverviewModel {
             isDone: progress.issued > 0 && progress.waiting == 0,
             at: count { $0 == .ready } > 0 ? .overview.at("next") : nil)
         guard progress.needsApprovals else { return [issue] }
+        let isAsked: Bool = waitingGroups.contains { $0.group.reason == .question && $0.isAllowed }
         let later = Phrase("Once your devices are added.")
         return [
             Step(
@@ -92,7 +93,8 @@ extension OverviewModel {
                 total == 0
                     ? later
                     : Phrase("Done for {part} of {total}.", ["part": approved, "total": total]),
-                isDone: total > 0 && undecided == 0),
+                isDone: total > 0 && undecided == 0, at: isAsked ? .overview.at("next") : nil,
+                roles: .devices),
             issue,
         ]
     }
@@ -188,16 +190,16 @@ extension OverviewModel {
         return [
             admission,
             Step(
-                Phrase("The initiative names you as a registrar"),
-                Phrase("Ask it to add your account to your programmes."),
-                isDone: milestones.isRegistrar),
+                Phrase("Ask to be named as a registrar"),
+                Phrase("The initiative must add your account to your programmes."),
+                isDone: milestones.isRegistrar, at: .help.at("contact")),
             Step(
                 Phrase("An owner requests certificates"),
                 Phrase("You are notified of each request."),
                 isDone: isAnswered || totals.work[.registryRequests] != nil),
             Step(
                 Phrase("Answer the request"), Phrase("Record the registry’s numbers here."),
-                isDone: isAnswered, at: .registry, roles: .attesting),
+                isDone: isAnswered, at: milestones.isRegistrar ? .registry : nil, roles: .attesting),
         ]
     }
 

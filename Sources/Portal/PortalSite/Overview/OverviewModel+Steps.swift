@@ -109,7 +109,8 @@ extension OverviewModel {
                 Phrase("Nobody is waiting for you"), Phrase("You are notified when that changes.")
             )
         }
-        return (step.title, step.page == nil ? step.detail : colleague)
+        guard step.page == nil else { return (step.title, colleague) }
+        return (Phrase("Still to come: {step}", ["step": step.title]), step.detail)
     }
 }
 
