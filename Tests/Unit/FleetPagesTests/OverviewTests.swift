@@ -6,7 +6,9 @@ import Testing
 import Wire
 
 @testable import FleetPages
+@testable import PortalCore
 @testable import PortalImports
+@testable import PortalKit
 @testable import PortalSamples
 @testable import PortalSite
 
@@ -123,5 +125,54 @@ struct OverviewTests {
         var model = try model(kind)
         model.account.status = .pending
         expect(model, shows: "0 of", "Your turn", "not approved yet")
+    }
+
+    @Test("Only a user who may sell is led to publish, and a client is offered both ways")
+    func selling() throws {
+        var model = try model(.developer, scale: 1)
+        let device = DeviceProgress(DeviceID(1), owner: AccountID(2), watts: 1, recorded: 95_000)
+        model.progress = .init([device])
+        model.possibleSeller = "Agent"
+        #expect(model.isAboutToPublish)
+        #expect(OverviewView(model: model).page.markup.contains("/my/people#delegates"))
+        model.isClient = true
+        model.account.roles = [.devices, .metering]
+        #expect(!OverviewView(model: model).page.markup.contains("/my/projects/new"))
+    }
+
+    @Test("An aggregator that may not sell is led to invite its clients")
+    func invitation() throws {
+        var model = try model(.aggregator)
+        let device = DeviceProgress(DeviceID(1), owner: AccountID(3), watts: 1, recorded: 95_000)
+        model.progress = .init([device])
+        model.clients = [try FleetSamples.account(3, "Farm", scale: 1)]
+        model.clients[0].roles = [.devices, .metering]
+        #expect(model.nextOfChecklist == nil)
+        model.clients[0].invitation = try Sample.key(1)
+        #expect(model.nextOfChecklist?.action.path.text == "/my/clients")
+    }
+
+    @Test("The parts of the waiting energy add up, by client and in the table")
+    func parts() throws {
+        var model = try model(.aggregator)
+        model.clients = try (3...9).map { try FleetSamples.account($0, "Farm \($0)") }
+        let devices: [DeviceProgress] = (UInt64(3)...9).map {
+            var device = DeviceProgress(
+                DeviceID($0), owner: AccountID($0), watts: 1, recorded: $0 * 1_000)
+            device.obstacle = .noPapers
+            device.blocked = device.recorded
+            return device
+        }
+        model.progress = .init(devices)
+        model.listedDevices = [devices[6]]
+        model.otherWaitingClients = 2
+        expect(model, shows: "D8 · 8 kWh", "2 more devices · 7 kWh", "6 more devices 0 33")
+    }
+
+    @Test("A registry that is not a registrar yet has a step, and no link to requests")
+    func registrar() throws {
+        let model = try model(.registry)
+        #expect(model.nextOfChecklist != nil)
+        #expect(model.checklist.steps.last?.page == nil)
     }
 }

@@ -39,7 +39,9 @@ struct OverviewPage: VisitorPage {
         }
         if visitor.isInitiative || visitor.isMember { try await addNetwork(to: &model) }
         try await addProgress(to: &model)
+        if visitor.isClient { model.otherWaitingClients = try await otherWaitingClients(of: model) }
         try await addSales(to: &model)
+        if model.isAboutToPublish { model.possibleSeller = try await possibleSeller() }
         if ClientsPage(visit: visit).decidesApplications {
             model.applications = try await store.applications().count
         }
@@ -79,6 +81,29 @@ struct OverviewPage: VisitorPage {
     func issue(_ form: FileForm) async throws -> PortalAnswer {
         guard form.values["do"] == Procedure.issue.rawValue else { return .redirect(.overview) }
         return try await perform(form, at: .overview, again: page)
+    }
+
+    private func otherWaitingClients(of model: OverviewModel) async throws -> Int {
+        var others: OverviewModel = model
+        others.clients = try await FleetLoader(visit: visit).clients().filter {
+            $0.roles != nil && $0.id != visitor.account
+        }
+        guard !others.clients.isEmpty else { return 0 }
+        others.progress = try await progress(of: others.clients.map(\.id))
+        let due: [WaitingGroup] = others.waitingGroups.filter {
+            $0.group.wattHours > 0 && $0.step != nil && $0.isAllowed
+        }
+        return Set(due.map(\.group.owner)).count
+    }
+
+    private func possibleSeller() async throws -> String? {
+        guard !visitor.isClient, visitor.roles.contains(.admin) else { return nil }
+        let all: [V1.Delegation] = try await client.all(.delegations(of: visitor.account))
+        let manager: V1.Delegation? = all.first {
+            $0.validUntilEntry == nil && $0.roles.contains(.devices) && !$0.roles.contains(.trading)
+        }
+        guard let id = manager?.delegate else { return nil }
+        return try await client.names(of: [id])[id]
     }
 
     private func addNetwork(to model: inout OverviewModel) async throws {
