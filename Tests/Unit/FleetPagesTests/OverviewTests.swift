@@ -148,7 +148,8 @@ struct OverviewTests {
         model.clients = [try FleetSamples.account(3, "Farm", scale: 1)]
         model.clients[0].roles = [.devices, .metering]
         #expect(model.nextOfChecklist == nil)
-        model.clients[0].invitation = try Sample.key(1)
+        let key = "c960f5f66a8e3c594ba86e9b6fd357c79d5b108da1cd6dfcebf603768cbad2f2"
+        model.clients[0].invitation = PublicKey(hex: key)
         #expect(model.nextOfChecklist?.action.path.text == "/my/clients")
     }
 
