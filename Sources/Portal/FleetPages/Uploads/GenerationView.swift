@@ -64,7 +64,8 @@ struct GenerationView {
             point(
                 evidence.fitsDevices,
                 evidence.fitsDevices
-                    ? tr("It is possible for the devices") : tr("It is unusual for the devices"),
+                    ? tr("The devices can generate this much")
+                    : tr("It is unusual for the devices"),
                 tr(
                     "{energy} kWh per kW a day. Most devices give 2 to 6.",
                     ["energy": PhraseValue.number(((wattHours + 50) / 100).decimal(places: 1))]))
