@@ -1,3 +1,4 @@
+import Foundation
 import Ledger
 import LedgerSchema
 import Localization
@@ -138,6 +139,19 @@ struct OverviewTests {
         model.isClient = true
         model.account.roles = [.devices, .metering]
         #expect(!OverviewView(model: model).page.markup.contains("/my/projects/new"))
+    }
+
+    @Test("A declined device does not keep its owner from publishing")
+    func declined() throws {
+        var model = try model(.developer, scale: 1)
+        var device = DeviceProgress(DeviceID(1), owner: AccountID(2), watts: 1, recorded: 95_000)
+        device.obstacle = .declined
+        device.blocked = 5_000
+        model.progress = .init([device])
+        model.progress.approvalsFrom = Timestamp(1)
+        #expect(!model.isAboutToPublish)
+        let markup = OverviewView(model: model).page.markup
+        #expect(markup.components(separatedBy: #"href="/my/projects/new""#).count == 3)
     }
 
     @Test("An aggregator that may not sell is led to invite its clients")

@@ -74,8 +74,10 @@ struct DevicesView {
             """, link: .deviceTemplate)
         let fields =
             HTML.hidden("kind", "devices") + .field(.init("file", tr("File"), .input("file")))
+        let owners: HTML = tr(
+            "For your clients’ devices, add a column “client” with each owner’s name.")
         return .card(
-            tr("Register many devices"),
+            tr("Register many devices"), note: list.owners.count > 1 ? owners : .empty,
             "<p>\(help)</p>\n"
                 + .form(.upload, tr("Upload"), files: true, isPrimary: false, fields))
     }

@@ -42,6 +42,7 @@ struct AttentionList {
         if model.account.status == .active {
             if let index = entries.firstIndex(where: \.item.isStep) {
                 next = Self.card(for: entries.remove(at: index))
+                if let step = model.publishing { entries.append((step, nil)) }
             } else if let step = model.nextOfChecklist {
                 next = Self.card(for: (step, nil), or: sellingThroughOther)
             } else if !entries.contains(where: { $0.item.tone == .bad }) {

@@ -31,6 +31,8 @@ struct Checklist {
             self.page = page
             self.roles = roles
         }
+
+        var publishes: Bool { page?.text == PortalURL.project(nil).text }
     }
 
     let title: Phrase

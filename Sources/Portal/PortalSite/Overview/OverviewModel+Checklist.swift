@@ -115,7 +115,10 @@ extension OverviewModel {
                 isDone: milestones.hasProject || milestones.sellsThroughSponsor || hasPassedOn,
                 at: milestones.hasProject ? .projects : .project(nil), roles: [.devices, .trading]),
             Step(
-                Phrase("A buyer orders and pays"), Phrase("You are notified of each request."),
+                Phrase("A buyer orders and pays"),
+                milestones.sellsThroughSponsor && !milestones.hasProject
+                    ? Phrase("Your share then appears under Earnings.")
+                    : Phrase("You are notified of each request."),
                 isDone: hasPassedOn),
         ]
     }

@@ -65,13 +65,21 @@ extension OverviewModel {
         return step
     }
 
-    var isAboutToPublish: Bool { dueStep?.page?.text == PortalURL.project(nil).text }
+    var isAboutToPublish: Bool { dueStep?.publishes == true }
 
     /// The checklist's step, if it is this user's.
-    var nextOfChecklist: Attention? {
-        guard let step = dueStep, let page = step.page,
-            account.roles?.isSuperset(of: step.roles) == true
-        else { return nil }
+    var nextOfChecklist: Attention? { dueStep.flatMap(attention) }
+
+    /// Publishing, while an earlier step is open for other devices.
+    var publishing: Attention? {
+        guard generates, totals.held(.available) > 0 else { return nil }
+        return checklist.steps.first { !$0.isDone && $0.publishes }.flatMap(attention)
+    }
+
+    private func attention(for step: Checklist.Step) -> Attention? {
+        guard let page = step.page, account.roles?.isSuperset(of: step.roles) == true else {
+            return nil
+        }
         return Attention(.check, .good, step.title, step.detail, step.title, to: page)
     }
 

@@ -23,10 +23,13 @@ struct WaitingView {
 
     var figures: [HTML] {
         let why: HTML = tr("Not certificates yet. <a>Why?</a>", link: "#why")
-        // The issued energy also has open fractions, and the energy of withdrawn certificates.
-        let valid: UInt64 = model.totals.vintages.reduce(0) {
-            $0 + $1.issuedWattHours / WattHours.perDREC
-        }
+        let valid: UInt64 = model.totals.vintages.reduce(0) { $0 + $1.issuedWattHours }
+        let issuedNote: HTML =
+            valid < progress.issued
+            ? tr(
+                "{energy} kWh after corrections and recalls",
+                ["energy": PhraseValue.number(valid.thousandth)])
+            : tr("Only whole kWh are certificates")
         return [
             .stat(
                 tr("Recorded", context: "energy"), Self.exact(progress.recorded), unit: "kWh",
@@ -36,7 +39,7 @@ struct WaitingView {
                 note: progress.waiting > 0 ? why : .empty),
             .stat(
                 tr("Issued"), Self.exact(progress.issued), unit: "kWh",
-                note: tr("{amount} whole kWh, after corrections and recalls", ["amount": valid])),
+                note: issuedNote),
         ]
     }
 
