@@ -121,10 +121,15 @@ class BatchLookupTests(PortalNetwork):
         _, owner, names, _ = self.fleet(201)
         ann = self.member("ann", owner)
         job = ann.upload(OWN + daily(names, 1))[1]
-        for query, passes in ("?time-zone=UTC", 1), ("", 2):
+
+        def requests(query):
             self.assertIn("Issue 402 D-RECs", words(ann.ask("GET", job + query)[2]))
-            requests = int(ann.headers["Server-Timing"].removeprefix("node-requests;desc="))
-            self.assertIn(requests, range(5, 10 * passes + 1))
+            return int(ann.headers["Server-Timing"].removeprefix("node-requests;desc="))
+
+        once = requests("?time-zone=UTC")
+        self.assertIn(once, range(5, 11))
+        # Finding the zone takes two pages of devices, and their latest readings.
+        self.assertLessEqual(requests(""), 2 * once + 3)
 
     def test_a_shared_file_finds_its_clients_and_marks_the_one_with_refused_rows(self):
         aggregator, keys = self.register("aggregator")

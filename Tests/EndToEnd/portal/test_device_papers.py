@@ -28,16 +28,16 @@ class DevicePaperTests(PortalNetwork):
         job = user.upload(f"device,start,end,wh\n{NAME},{start}T00:00Z,{end}T00:00Z,60000\n", kind="reads")[1]
 
         def figures(page):
-            """They end with the Wh that are issued, declared, waiting, held and replaced."""
+            """They end with the Wh that are issued, declared, waiting, held, lost and replaced."""
             return re.search(r'name="seen" value="([\d ]+)"', page)[1]
 
         seen = figures(user.ask("GET", job)[2])
-        self.assertRegex(seen, " 60000 60000 0 0 0$")
+        self.assertRegex(seen, " 60000 60000 0 0 0 0$")
         self.drec("review", "approve", papers, "--from", str(start - datetime.timedelta(1)), *auditor)
         before = self.network.get("/v1/transactions?limit=1")
         status, _, preview = user.ask("POST", job, {"seen": seen})
         self.assertEqual(status, 200)
-        self.assertRegex(figures(preview), " 60000 0 0 0 0$")
+        self.assertRegex(figures(preview), " 60000 0 0 0 0 0$")
         # A job that had started would show its progress instead.
         self.assertEqual(figures(user.ask("GET", job)[2]), figures(preview))
         self.assertEqual(self.network.get("/v1/transactions?limit=1"), before)
@@ -135,7 +135,8 @@ class DevicePaperTests(PortalNetwork):
     def test_readings_may_have_a_column_of_payment_ids(self):
         owner = self.register("developer")[1]
         device = self.roof(owner)
-        table = f"device,start,end,wh,paymentId\n{NAME},2024-05-01T00:00Z,2024-05-02T00:00Z,7000,P-1\n"
+        start, end = (datetime.date.today() - datetime.timedelta(ago) for ago in (4, 3))
+        table = f"device,start,end,wh,paymentId\n{NAME},{start}T00:00Z,{end}T00:00Z,7000,P-1\n"
         self.drec("readings", "submit", self.write("paid.csv", table), *owner)
         self.assertEqual(self.json("device", "show", device)["wattHours"], 7000)
 

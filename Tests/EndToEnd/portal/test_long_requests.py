@@ -40,8 +40,14 @@ class LongRequests(PortalWalk):
         self.assertRegex(Client(self.port).ask("GET", progress)[1], "^/my/login")
         result = user.ask("GET", progress, headers=WAITING)[1]
         self.assertRegex(result, r"^/my/devices\?q=home&result=\w+$")
-        self.assertEqual(user.ask("GET", result, headers=AT_ONCE)[2].partition("<h1>")[2].partition("</main>")[0],
-                         user.ask("GET", "/my/devices?q=home")[2].partition("<h1>")[2].partition("</main>")[0])
+
+        def content(answer):
+            """Each rendering of a form has a number of its own."""
+            main = answer[2].partition("<h1>")[2].partition("</main>")[0]
+            return re.sub(r'name="number" value="\w+"', "", main)
+
+        self.assertEqual(content(user.ask("GET", result, headers=AT_ONCE)),
+                         content(user.ask("GET", "/my/devices?q=home")))
         again = user.ask("GET", self.start(user, "GET", result), headers=WAITING)[1]
         self.assertRegex(again, r"^/my/devices\?q=home&result=\w+$")
 

@@ -18,7 +18,7 @@ def form(page, **marks):
 
 def problems(page):
     """The names of the fields that have a problem."""
-    return set(re.findall(r'id="(?:\w+-)?(\w+)-problem"', page))
+    return set(re.findall(r'id="(?:\w+-)*(\w+)-problem"', page))
 
 
 class RemedyNetwork(PortalNetwork):
