@@ -202,7 +202,8 @@ extension OverviewModel {
                 isDone: isAnswered || totals.work[.registryRequests] != nil),
             Step(
                 Phrase("Answer the request"), Phrase("Record the registry’s numbers here."),
-                isDone: isAnswered, at: milestones.isRegistrar ? .registry : nil, roles: .attesting),
+                isDone: isAnswered, at: milestones.isRegistrar ? .registry : nil,
+                roles: .attesting),
         ]
     }
 

@@ -71,7 +71,10 @@ struct ProjectEditorView {
         if drafts.isEmpty, lacksMandates {
             return .notice(
                 tr(
-                    "None of the devices that you may sell for lacks a page. See your <a>clients</a>.",
+                    """
+                    None of the devices that you may sell for lacks a page. See your \
+                    <a>clients</a>.
+                    """,
                     link: .clients), .waiting)
         }
         guard !drafts.isEmpty else {

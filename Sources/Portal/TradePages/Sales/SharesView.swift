@@ -30,7 +30,8 @@ struct SharesView {
             + .card(
                 title,
                 note: tr(
-                    "Before tax. The seller receives the money, and pays its clients outside drec."),
+                    "Before tax. The seller receives the money, and pays its clients outside drec."
+                ),
                 actions: .linkButton(
                     .earnings.with("format", "shares"), tr("Export CSV"), icon: .download),
                 .table(
