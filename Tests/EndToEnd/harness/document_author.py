@@ -14,6 +14,7 @@ KINDS = {"page": 1, "evidence": 2, "request": 3, "message": 4, "case": 5}
 #: The numbers of actions in a transaction's body.
 REGISTER_DEVICES = 45
 COMMIT_DOCUMENT = 55
+SUBMIT_READS = 70
 
 
 def varint(number):
@@ -89,15 +90,29 @@ class DocumentAuthor:
         rest = field(4, numbers) + field(5, 0 if thread is None else thread + 1)
         return self.submit(field(COMMIT_DOCUMENT, field(2, KINDS[kind]) + field(3, one) + rest) for one in commitments)
 
-    def register_device(self, profile_root):
+    def register_device(self, profile_root, meter_key=b""):
         """The result for a device of 20 kW in Kenya. No command lets its user choose the root."""
-        details = {1: 1, 2: b"KEN", 3: 100, 4: 110, 5: 20_000, 6: 1_600_000_000, 7: 1, 8: 1, 9: 1, 14: profile_root}
+        details = {1: 1, 2: b"KEN", 3: 100, 4: 110, 5: 20_000, 6: 1_600_000_000, 7: 1, 8: 1, 9: 1}
+        details |= {13: meter_key, 14: profile_root}
         device = field(1, os.urandom(32)) + field(2, b"".join(field(*one) for one in details.items()))
         return self.submit([field(REGISTER_DEVICES, field(1, device))])[0]
 
-    def submit(self, actions):
+    def submit_signed(self, rows, meters):
+        """The result for rows of device, start, end and Wh from before the registration, each with its meter's key."""
+        records = [b"".join(number.to_bytes(8, "big") for number in row) + b"\1" for row in rows]
+        signatures = [meter.sign(tagged("read", self.network + record)).signature
+                      for meter, record in zip(meters, records, strict=True)]
+        columns = [*zip(*rows, strict=True), [1] * len(rows)]
+        reads = b"".join(field(number, b"".join(map(varint, column))) for number, column in enumerate(columns, 1))
+        reads += b"".join(field(6, signature) for signature in signatures)
+        root = tree_root([record + signature for record, signature in zip(records, signatures, strict=True)])
+        empty_action = varint(SUBMIT_READS << 3 | 2) + b"\0"
+        return self.submit([field(7, root) + field(8, len(rows)) + empty_action], reads)[0]
+
+    def submit(self, actions, reads=b""):
         nonce = int(json.loads(self.client.ask("GET", f"/v1/keys/{self.public_key.hex()}")[2])["highestNonce"])
-        batch = b"".join(field(1, self.transaction(action, number)) for number, action in enumerate(actions, nonce + 1))
+        batch = b"".join(field(1, self.transaction(action, number) + field(3, reads))
+                         for number, action in enumerate(actions, nonce + 1))
         return json.loads(self.client.ask("POST", "/v1/submissions", body=batch, headers={
             "Content-Type": "application/protobuf", "Prefer": "wait=30, return=minimal"})[2])["results"]
 

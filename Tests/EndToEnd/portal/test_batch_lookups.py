@@ -4,8 +4,10 @@ import datetime
 import http.client
 import json
 
+import nacl.signing
 import pytest
 
+from harness.document_author import DocumentAuthor
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
 from harness.processes import PATIENCE
@@ -115,6 +117,28 @@ class BatchLookupTests(PortalNetwork):
         self.assertIn("home-1", words(cai.ask("GET", "/my/devices")[2]))
         page = cai.ask("GET", cai.upload(OWN + daily(devices, 1))[1])[2]
         self.assertIn("Use the name that you registered it with", words(page))
+
+    def test_a_batch_of_over_64_devices_is_recorded_by_their_numbers(self):
+        for count in 64, 65:
+            _, owner, names, devices = self.fleet(count)
+            self.drec("readings", "submit", self.write("reads.csv", OWN + daily(reversed(names), 1)), *owner)
+            pages = [json.loads(self.network.get(f"/v1/devices/{device}/reads")[1]) for device in devices[:3]]
+            rows = [page["items"][0]["row"] for page in pages]
+            self.assertEqual(rows, [0, 1, 2] if count > 64 else [0, 1, 12])
+
+    def test_one_false_signature_refuses_a_large_batch_of_signed_readings(self):
+        account, owner = self.register("developer")
+        meter, other = nacl.signing.SigningKey.generate(), nacl.signing.SigningKey.generate()
+        author = DocumentAuthor(self.network.member, owner[1], account)
+        self.assertEqual(author.register_device(b"", bytes(meter.verify_key))["status"], 200)
+        device = self.json("device", "list", "--owner", account)["items"][0]["id"]
+        rows = [(int(device[1:]), MARCH + day * DAY, MARCH + (day + 1) * DAY, 1_000) for day in range(150)]
+        for meters, index in ([other] * 150, 0), ([meter] * 149 + [other], 149):
+            refusal = author.submit_signed(rows, meters)["body"]
+            self.assertEqual(refusal["refusal"], 416)
+            self.assertIn(f"/{index}/", refusal["errors"][0]["pointer"])
+        self.assertEqual(author.submit_signed(rows, [meter] * 150)["status"], 200)
+        self.assertEqual(self.json("device", "show", device)["wattHours"], 150_000)
 
     def test_a_review_makes_at_most_ten_requests(self):
         """A file without a time zone is read twice: in UTC, and then in its devices' zone."""
