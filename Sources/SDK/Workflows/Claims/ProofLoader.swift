@@ -2,47 +2,51 @@ import Claims
 import Client
 import Ledger
 import LedgerSchema
-import Localization
 import Primitives
 import Verifier
 
 /// Fetches and checks the proofs of any number of D-RECs, one part at a time.
+///
+/// It asks for the next part early, so that the node makes one proof while it checks another.
 final class ProofLoader {
     /// Devices with ten revisions each still fit into a part.
     private static let devicesPerPart: Int = 1_000
+    private static let partsAhead: Int = 3
 
-    let genesis: [UInt8]
     private(set) var devices: ProvedDevices = ProvedDevices()
     /// Gets each part that holds.
     var keep: (_ kind: String, _ bytes: [UInt8]) throws -> Void = { _, _ in }
-    private let client: NodeClient
+    private let source: ProofSource
+
+    var genesis: [UInt8] { source.genesis }
 
     init(_ client: NodeClient) async throws {
-        (self.client, genesis) = (client, try await client.bytes(.genesis))
+        source = ProofSource(client: client, genesis: try await client.bytes(.genesis))
     }
 
     /// - Parameter ranges: ascending, and none adjacent.
     func forEachPart(of ranges: [DRECRange], _ body: (ProofStatement) async throws -> Void)
         async throws
     {
-        var rest: ArraySlice<DRECRange> = ranges[...]
-        while let first = rest.first {
-            let asked: [DRECRange] = Array(
-                rest.prefix(ProofSubject.rangeLimit).prefix { $0.series == first.series })
-            let statement: ProofStatement = try await load(.energy(asked))
-            let open: [DRECRange] = asked.subtracting(statement.ranges)
-            rest = rest.dropFirst(asked.count - open.count)
-            if let cut = open.first { rest[rest.startIndex] = cut }
-            try await body(statement)
+        let source: ProofSource = source
+        var next: ProofSource.EnergyPart? = try await source.firstPart(of: ranges[...])
+        while let part = next {
+            async let following: ProofSource.EnergyPart? = source.firstPart(of: part.rest)
+            try await body(take(part.proof))
+            next = try await following
         }
     }
 
     /// - Parameter ids: ascending, and each once.
     func load(devices ids: [DeviceID]) async throws {
-        for batch in devices.missing(among: ids).batched(upTo: Self.devicesPerPart) {
-            for runs in DeviceRanges(batch).runs.batched(upTo: ProofSubject.rangeLimit) {
-                devices.add(try await load(.devices(runs)))
-            }
+        let subjects: [ProofSubject] = devices.missing(among: ids)
+            .batched(upTo: Self.devicesPerPart)
+            .flatMap { DeviceRanges($0).runs.batched(upTo: ProofSubject.rangeLimit) }
+            .map { .devices($0) }
+        try await forEachAhead(subjects, atMost: Self.partsAhead) { [source] subject in
+            try await source.proof(of: subject)
+        } take: { _, proof in
+            devices.add(try take(proof))
         }
     }
 
@@ -65,27 +69,19 @@ final class ProofLoader {
     /// Nil if the ledger has no record of it.
     func claim(_ id: Digest, of account: AccountID) async throws -> ProvenClaim? {
         let subject: ProofSubject = .claims([id], of: account)
-        guard let bytes = try await client.findBytes(.proof(ofPart: subject.id)) else { return nil }
-        return try check(bytes, about: subject).claims.first
+        guard let bytes = try await source.client.findBytes(.proof(ofPart: subject.id)) else {
+            return nil
+        }
+        return try take(source.check(bytes, about: subject)).claims.first
     }
 
     @discardableResult
     func load(_ subject: ProofSubject) async throws -> ProofStatement {
-        try check(await client.bytes(.proof(ofPart: subject.id)), about: subject)
+        try take(await source.proof(of: subject))
     }
 
-    private func check(_ bytes: [UInt8], about subject: ProofSubject) throws -> ProofStatement {
-        let report: ProofReport = ProofCheck.report(on: bytes, genesis: genesis)
-        var expected: ProofSubject = subject
-        if case .energy(let ranges) = subject {
-            expected = .energy(ranges.first(kilowattHours: report.statement?.kilowattHours ?? 0))
-        }
-        guard let statement = report.statement, statement.subject == expected else {
-            throw ClientFailure.failed(
-                Phrase("The node’s proof does not hold."),
-                advice: "(\(report.firstFailure ?? "another subject"))")
-        }
-        try keep(subject.kind, bytes)
-        return statement
+    private func take(_ proof: ProofSource.Proof) throws -> ProofStatement {
+        try keep(proof.statement.subject.kind, proof.bytes)
+        return proof.statement
     }
 }
