@@ -104,10 +104,14 @@ struct DeviceTotalsIndex {
             let start = end + UInt64(value.covered[index - 1])
             end = start + UInt64(value.covered[index])
             while case let time = max(start, counted), time < end {
+                guard time < latest.effective else {
+                    let days: UInt64 = (end - 1) / day - time / day + 1
+                    counted = (time / day + days) * day
+                    latestDays += days
+                    break
+                }
                 counted = (time / day + 1) * day
-                guard time < latest.effective,
-                    let revision = try access.device(DeviceID(device), at: Timestamp(time))
-                else {
+                guard let revision = try access.device(DeviceID(device), at: Timestamp(time)) else {
                     latestDays += 1
                     continue
                 }
