@@ -22,7 +22,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "Tests" / "
 
 SMALL = 100
 #: The walk needs enough energy to sell, and a year without readings after the commissioning.
-DAYS = range(30, 1_462)
+DAYS = range(30, 1_827)
 
 
 def main() -> None:

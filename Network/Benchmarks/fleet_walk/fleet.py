@@ -27,6 +27,9 @@ TODAY = datetime.date.today()
 #: The history ends with this year. The walk adds readings for days before the history, and for the day after it.
 #: That day's month must be over, or its registry certificate is not due.
 YEAR = (TODAY - datetime.timedelta(33)).year - 1
+READING_HEADER = "device,start,end,wh\n"
+ROWS_PER_BATCH = 5_000
+ROWS_PER_FILE = 200_000
 
 
 def device_table(numbers: range) -> str:
@@ -42,7 +45,7 @@ def device_table(numbers: range) -> str:
 def reading_table(numbers: range, start: datetime.date, end: datetime.date, daily_wh: int = 300) -> str:
     days = (end - start).days
     rows = (f"home-{number},{start}T00:00Z,{end}T00:00Z,{days * daily_wh + number % 50}\n" for number in numbers)
-    return "device,start,end,wh\n" + "".join(rows)
+    return READING_HEADER + "".join(rows)
 
 
 class Fleet:
@@ -135,9 +138,13 @@ class Fleet:
         if job["recorded"] != self.devices:
             raise SystemExit(f"The devices were not registered: {job}")
         path = self.folder / "readings.csv"
-        for start, end in itertools.pairwise(self.bounds):
-            path.write_text(reading_table(range(self.devices), start, end))
-            self.run("readings", "submit", str(path), by="developer")
+        periods = list(itertools.pairwise(self.bounds))
+        # A batch has one period either way, and few commands are quicker than one for each day.
+        step = max(1, ROWS_PER_FILE // self.devices) if self.devices >= ROWS_PER_BATCH else 1
+        for first in range(0, len(periods), step):
+            tables = (reading_table(range(self.devices), *period) for period in periods[first : first + step])
+            path.write_text(READING_HEADER + "".join(table.removeprefix(READING_HEADER) for table in tables))
+            self.run("readings", "submit", str(path), "--quiet", by="developer")
         self.log = Log()
         print(f"{self.devices} devices with their readings: {time.monotonic() - began:.0f} s", flush=True)
 

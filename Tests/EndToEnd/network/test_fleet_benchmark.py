@@ -26,8 +26,9 @@ class FleetBenchmarkTests(unittest.TestCase):
                              "ten days in one file")]
         self.assertEqual(titles[3:23], files)
         self.assertEqual([title.partition(",")[0] for title in titles[:3] + titles[23:]],
-                         ["registration", "registration", "approval", "all rows of one device",
-                          "daily file as evidence", "attesting it", "attesting it", "issuing it"])
+                         ["registration", "registration", "approval", "corrections", "one row in each transaction",
+                          "all rows of one device", "daily file as evidence", "attesting it", "attesting it",
+                          "issuing it"])
         installed = bool(glob.glob("/usr/lib/postgresql/*/bin/initdb"))
         self.assertEqual(result.stdout.count(" of PostgreSQL  "), len(titles) if installed else 0)
         self.assertRegex(result.stdout, r"(?s)transfer of 150kWh.*verifying its [1-9]\d* kB.*chain.sqlite \d+ MB")

@@ -19,6 +19,8 @@ struct BenchFleet {
     /// So each batch has a refused row.
     private static let rowsPerFault: Int = 4_000
     private static let devicesPerPaper: Int = 10_000
+    private static let singleRows: Int = 200
+    private static let devicesPerCorrection: Int = 100
 
     private let devices: Int
     private let cluster: BenchCluster
@@ -117,6 +119,28 @@ struct BenchFleet {
         try writeReadings(days: 1, order: (0..<devices).shuffled())
         let usage: BenchUsage = try await submit(expecting: "\(devices) accepted", link)
         report("devices in random order", rows: devices, usage, link)
+    }
+
+    /// Submits a further day of the first devices, with a transaction for each row.
+    mutating func submitSingleRows() async throws {
+        let rows: Int = min(devices, Self.singleRows)
+        var usage: BenchUsage = .init()
+        for number in 0..<rows {
+            try writeDay(of: [number], offset: 0, wattHours: 7_000)
+            usage.add(try await submit(expecting: "1 accepted", cluster.link))
+        }
+        days += 1
+        report("one row in each transaction", rows: rows, usage, cluster.link)
+    }
+
+    /// Lowers the latest day of a few devices, whose neighbours' readings stay.
+    func submitCorrections() async throws {
+        let numbers: [Int] = Array(stride(from: 1, to: devices, by: Self.devicesPerCorrection))
+        guard !numbers.isEmpty else { return }
+        try writeDay(of: numbers, offset: -1, wattHours: 5_000)
+        let usage: BenchUsage = try await submit(
+            expecting: "\(numbers.count) accepted", cluster.link, ["--replace", "--yes"])
+        report("corrections", rows: numbers.count, usage, cluster.link)
     }
 
     /// Submits the first device's minutes before the fleet's first day.
@@ -286,6 +310,14 @@ struct BenchFleet {
                 + "\(tenths / 10).\(tenths % 10)"
         }
         days += count
+    }
+
+    /// - Parameter offset: in days, from the first day without readings.
+    private func writeDay(of numbers: [Int], offset: Int, wattHours: Int) throws {
+        let period: String = "\(day(days + offset)),\(day(days + offset + 1))"
+        try write("device,start,end,wh", rows: numbers.count) {
+            "\(Self.name(numbers[$0])),\(period),\(wattHours)"
+        }
     }
 
     /// Like a serial number, it does not sort as the devices' numbers do.

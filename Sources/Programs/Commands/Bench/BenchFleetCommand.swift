@@ -8,7 +8,8 @@ import UnixSignals
 struct BenchFleetCommand: AsyncParsableCommand {
     /// The jobs that follow the registration.
     enum Job: String, CaseIterable, ExpressibleByArgument {
-        case daily, again, refused, shuffled, redeem, attest, postgresql
+        case daily, again, refused, shuffled, redeem, attest, postgresql, corrections
+        case singleRows = "single-rows"
         case oneDevice = "one-device"
         case tenDays = "ten-days"
     }
@@ -95,6 +96,8 @@ struct BenchFleetCommand: AsyncParsableCommand {
             if jobs.contains(.postgresql) { try fleet.compareWithPostgreSQL() }
             try await submit(&fleet, over: links)
         }
+        if jobs.contains(.corrections) { try await fleet.submitCorrections() }
+        if jobs.contains(.singleRows) { try await fleet.submitSingleRows() }
         if jobs.contains(.oneDevice) { try await fleet.submitOneDevice() }
         if jobs.contains(.redeem) { try await fleet.redeem() }
         fleet.reportDisk()
