@@ -37,7 +37,7 @@ extension ReadImport {
             case .refused(let reason, let isTooLarge):
                 if part.count > 1, isTooLarge || halvings < ReadImport.halvings {
                     if !isTooLarge { halvings += 1 }
-                    open += [Array(part[(part.count / 2)...]), Array(part[..<(part.count / 2)])]
+                    open += ReadImport.halves(of: part, byEntry: isTooLarge).reversed()
                 } else {
                     refuse(part, because: isTooLarge ? ReadImport.tooLarge(part) : reason)
                 }
@@ -67,6 +67,20 @@ extension ReadImport {
             }
         }
         return freed
+    }
+
+    /// A transaction carries every row of an entry that it corrects, so it is smallest if the
+    /// halves share no entry. Counters keep their order, since each follows from the one before.
+    private static func halves(of part: [Replacement], byEntry: Bool) -> [[Replacement]] {
+        let entries: [LogIndex] = Set(part.compactMap(\.old.first?.entry)).sorted()
+        guard byEntry, entries.count > 1, part.allSatisfy({ $0.counter == nil }) else {
+            return [Array(part[..<(part.count / 2)]), Array(part[(part.count / 2)...])]
+        }
+        let earlier: Set<LogIndex?> = .init(entries.prefix(entries.count / 2).map { $0 })
+        return [
+            part.filter { earlier.contains($0.old.first?.entry) },
+            part.filter { !earlier.contains($0.old.first?.entry) },
+        ]
     }
 
     private static func tooLarge(_ part: [Replacement]) -> ImportProblem {
