@@ -43,11 +43,12 @@ package struct DueCertificates {
     ///   - number: the programme; nil for all.
     ///   - time: when the periods must be over.
     ///   - loaded: all programmes, and some pools, if the caller has them.
+    ///   - wanted: the parts of a range to examine. Each costs as much as it has readings.
     package init(
         of owner: AccountID?, series: SeriesID? = nil, programme number: UInt64?,
         at time: Timestamp,
         loaded: (programmes: [V1.Programme], pools: [PoolID: V1.Project])? = nil,
-        _ client: NodeClient
+        _ client: NodeClient, wanted: (DRECRange) -> [DRECRange] = { [$0] }
     ) async throws {
         self.client = client
         self.time = time
@@ -60,9 +61,9 @@ package struct DueCertificates {
             throw ClientFailure.refused(
                 Phrase("There is no such programme."), advice: "See drec programme list.")
         }
-        let held = try await DueCertificates.held(by: owner, in: series, client).filter {
-            $0.range.count >= WattHours.drecsPerEAC
-        }
+        let held = try await DueCertificates.held(by: owner, in: series, client)
+            .flatMap { range, owner in wanted(range).map { (range: $0, owner: owner) } }
+            .filter { $0.range.count >= WattHours.drecsPerEAC }
         projects = try await client.projects(
             held.map(\.range.series.project), adding: loaded?.pools ?? [:])
         for (range, owner) in held {

@@ -180,8 +180,8 @@ extension Business {
         let named: [DRECRange] = input.certificates() ?? []
         try input.invalid.check()
         let trading: Trading = .init(account, client)
-        let ranges: [DRECRange] = try await trading.dueRequests(programme: number).map(\.range)
-            .merged.intersecting(named)
+        let ranges: [DRECRange] = try await trading.dueRequests(among: named, programme: number)
+            .map(\.range).merged.intersecting(named)
         guard !ranges.isEmpty else {
             throw ClientFailure.refused(
                 Phrase("Name MWh of yours that are not requested yet, and whose month is over."))

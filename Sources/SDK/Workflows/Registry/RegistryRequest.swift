@@ -62,13 +62,22 @@ extension Trading {
     /// Requests for the whole MWh that are due: all, or those that a reservation has delivered.
     ///
     /// Requested certificates are no longer due, so a repeated run requests nothing twice.
-    package func dueRequests(of reservation: LogIndex? = nil, programme: UInt64) async throws -> [(
-        range: DRECRange, action: AnyAction
-    )] {
+    ///
+    /// - Parameter named: limits them to the MWh that these ranges touch.
+    package func dueRequests(
+        of reservation: LogIndex? = nil, among named: [DRECRange]? = nil, programme: UInt64
+    ) async throws -> [(range: DRECRange, action: AnyAction)] {
         var projects: [PoolID]?
         if let reservation { projects = try await client.get(.reservation(reservation)).projects }
-        return try await DueCertificates(of: account, programme: programme, at: now, client).runs
-            .filter { projects?.contains($0.series.project) ?? true }
+        let touched: [DRECRange]? = named?.merged.touchedMegawattHours
+        let due: DueCertificates = try await .init(
+            of: account, programme: programme, at: now, client
+        ) { held in
+            guard projects?.contains(held.series.project) != false else { return [] }
+            guard let touched else { return [held] }
+            return touched.intersecting([held])
+        }
+        return try due.runs
             .compactMap { DRECRange(series: $0.series, eacs: $0.eacs) }
             .map { ($0, try RegistryRequest($0, programme: programme).action()) }
     }
