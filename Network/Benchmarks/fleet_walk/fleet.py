@@ -28,7 +28,6 @@ TODAY = datetime.date.today()
 #: That day's month must be over, or its registry certificate is not due.
 YEAR = (TODAY - datetime.timedelta(33)).year - 1
 READING_HEADER = "device,start,end,wh\n"
-ROWS_PER_BATCH = 5_000
 ROWS_PER_FILE = 200_000
 
 
@@ -139,8 +138,8 @@ class Fleet:
             raise SystemExit(f"The devices were not registered: {job}")
         path = self.folder / "readings.csv"
         periods = list(itertools.pairwise(self.bounds))
-        # A batch has one period either way, and few commands are quicker than one for each day.
-        step = max(1, ROWS_PER_FILE // self.devices) if self.devices >= ROWS_PER_BATCH else 1
+        # From 5,000 devices on, a long file makes the same entries as one file for each day.
+        step = max(1, ROWS_PER_FILE // self.devices)
         for first in range(0, len(periods), step):
             tables = (reading_table(range(self.devices), *period) for period in periods[first : first + step])
             path.write_text(READING_HEADER + "".join(table.removeprefix(READING_HEADER) for table in tables))

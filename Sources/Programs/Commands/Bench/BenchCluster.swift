@@ -1,8 +1,10 @@
+import CYields
 import Client
 import Foundation
 import Ledger
 import Primitives
 import Synchronization
+import Wire
 
 /// Four authorities on this machine, each a process of its own, and commands that use the first.
 final class BenchCluster: Sendable {
@@ -39,16 +41,42 @@ final class BenchCluster: Sendable {
         self.program = program.map { URL(filePath: $0) } ?? Bundle.main.executableURL
         self.folder = folder
         link = Link(publicPort: port, memberPort: port + 4)
-        try Data(BenchCluster.programmes.utf8).write(
-            to: URL(fileURLWithPath: folder + "/table.csv"))
-        var plan = LocalNetwork.Plan(
-            name: "bench", authorities: 4, publicPort: link.publicPort, memberPort: link.memberPort,
-            peerPort: port + 8)
-        plan.checksReadingsAsInProduction = true
-        plan.routes = GenesisDocument.Routes()
-        plan.routes?.programmes = try ProgrammeTable(folder + "/table.csv").programmes
-        _ = try LocalNetwork.found(plan, in: folder + "/net", at: SystemClock.now)
+        try Self.createNetwork(in: folder, link, peerPort: port + 8, by: self.program)
         nodes = try LocalNetwork(directory: folder + "/net").nodes()
+    }
+
+    /// The measured program creates it, since an older one knows neither today's rules nor files.
+    private static func createNetwork(
+        in folder: String, _ link: Link, peerPort: Int, by program: URL?
+    ) throws {
+        try Data(programmes.utf8).write(to: URL(filePath: folder + "/table.csv"))
+        try Data(String(cString: drec_packaged_yields()).utf8)
+            .write(to: URL(filePath: folder + "/yields.csv"))
+        let process: Process = .init()
+        process.executableURL = program
+        process.arguments = [
+            "network", "new", folder + "/net", "--name", "bench", "--authorities", "4",
+            "--programmes", folder + "/table.csv", "--yields", folder + "/yields.csv",
+            "--public-port", "\(link.publicPort)", "--member-port", "\(link.memberPort)",
+            "--peer-port", "\(peerPort)",
+        ]
+        process.standardOutput = FileHandle.nullDevice
+        try process.run()
+        while process.isRunning { usleep(10_000) }
+        guard process.terminationStatus == 0 else {
+            throw ClientFailure.failed("the network could not be created")
+        }
+    }
+
+    /// As in production, except that the initiative governs alone and reviewers have no limit.
+    private func requireApprovals() async throws {
+        let terms: ProtoParameters = ProtoParameters().requiringApprovals(from: SystemClock.now)
+        try await run(
+            [
+                "parameters", "set", "--approvals-from", "\(terms.approvalsFrom)",
+                "--account-allowance-wh", "\(terms.accountAllowanceWh)",
+                "--sponsor-allowance-wh", "\(terms.sponsorAllowanceWh)", "--yes",
+            ] + initiative)
     }
 
     /// Starts the nodes, and stops them however `body` ends.
@@ -67,6 +95,7 @@ final class BenchCluster: Sendable {
             let client = NodeClient(publicURL: try node.addresses().publicURL, memberURL: "")
             while (try? await client.network()) == nil { try await pause() }
         }
+        try await requireApprovals()
         try await body()
     }
 

@@ -19,7 +19,7 @@ struct BenchFleet {
     /// So each batch has a refused row.
     private static let rowsPerFault: Int = 4_000
     private static let devicesPerPaper: Int = 10_000
-    private static let singleRows: Int = 200
+    private static let singleRows: Int = 50
     private static let devicesPerCorrection: Int = 100
 
     private let devices: Int

@@ -31,8 +31,6 @@ package struct LocalNetwork: Equatable, Sendable {
         package var yields: String?
         package var routes: GenesisDocument.Routes?
         package var isProduction: Bool = false
-        /// Whether readings are checked as in production, while the initiative governs alone.
-        package var checksReadingsAsInProduction: Bool = false
         /// Ports of the first node; the others take free ones after them.
         package var publicPort: Int
         package var memberPort: Int
@@ -118,12 +116,6 @@ package struct LocalNetwork: Equatable, Sendable {
                     logKey: keys.log.publicKey)
             }, parameters: GenesisDocument.newParameters, yields: yields, routes: plan.routes)
         if plan.isProduction { try document.useProductionSettings() }
-        if plan.checksReadingsAsInProduction {
-            document.parameters = document.parameters.requiringApprovals(from: founded)
-            // One reviewer approves a whole fleet.
-            document.parameters.reviewerWatts = 0
-            document.yields = try YieldTable.packaged()
-        }
         return document
     }
 
