@@ -15,6 +15,7 @@ class Network:
 
     #: Added to the node's environment.
     variables = {}
+    program = DREC
 
     def __init__(self, directory, *founding, trial_because=None):
         self.directory = directory
@@ -28,7 +29,7 @@ class Network:
                     DREC_MEMBER=f"http://127.0.0.1:{self.member}")
 
     def run(self, *arguments, check=True):
-        result = processes.run([DREC, *arguments],
+        result = processes.run([self.program, *arguments],
                                env=self.environment() if hasattr(self, "public") else None)
         if check and result.returncode != 0:
             raise AssertionError(f"{arguments}: {result.returncode} {result.stdout}{result.stderr}")
@@ -37,7 +38,7 @@ class Network:
     def start(self, *command):
         command = command or ("network", "up", self.directory, "--log-level", "warning")
         self.log = open(os.path.join(self.directory, "log"), "ab")
-        self.process = processes.start([DREC, *command], stdout=self.log, stderr=self.log,
+        self.process = processes.start([self.program, *command], stdout=self.log, stderr=self.log,
                                        env=os.environ | self.variables)
         poll(lambda: "the node is ready: " + self.text("log"), self.is_ready)
 

@@ -1,0 +1,87 @@
+"""Today's program gives the roots and the answers of an older one, on random stories that the older one recorded."""
+
+import json
+import os
+import signal
+import time
+import urllib.parse
+
+import pytest
+
+from harness import processes
+from harness.meter_stories import StoryFleet
+from harness.settings import DREC, ROOT, SEED
+from harness.single_node import Network
+
+STORIES = 1_000
+ROUNDS = 12
+#: About the node or the moment, and not about the ledger.
+OWN = ("/v1/status", "/v1/events", "/v1/log", "/v1/operation")
+
+
+class OlderNetwork(Network):
+    program = os.environ.get("DREC_OLDER", "")
+
+
+def addresses(network):
+    """Every route: of devices with each device, and otherwise with a few ids of each kind."""
+    def ask(path):
+        return json.loads(network.get(path)[1])
+
+    entries = [str(number) for number in range(1, ask("/v1/status")["logSize"], 7)]
+    lots = [urllib.parse.quote(lot["range"]) for lot in ask("/v1/lots?limit=40")["items"]]
+    kinds = [entries, lots, *([f"{letter}{number}" for number in range(1, 7)] for letter in "AP")]
+    for route, methods in ask("/openapi.json")["paths"].items():
+        if "get" not in methods or not route.startswith("/v1/") or route.startswith(OWN) or "proof" in route:
+            continue
+        before, _, rest = route.partition("{")
+        if not rest:
+            yield route
+        elif before == "/v1/devices/":
+            yield from (f"{before}D{number + 1}{rest.partition('}')[2]}" for number in range(STORIES))
+        else:
+            yield from (before + one + rest.partition("}")[2] for ids in kinds for one in ids if "{" not in rest)
+
+
+def answers(network, paths):
+    return {path: json.loads(body) for path in paths for status, body in [network.get(path)]
+            if status == 200 and body.startswith(b"{")}
+
+
+def changes(old, new, place):
+    """New members are no change."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        for key, value in old.items():
+            yield from changes(value, new.get(key), f"{place}.{key}")
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for pair in zip(old, new):
+            yield from changes(*pair, place)
+    elif old != new:
+        yield f"{place}: {str(old)[:150]} became {str(new)[:150]}"
+
+
+@pytest.mark.upgrade
+def test_an_older_chain_of_stories_has_the_same_roots_and_answers():
+    if "--approvals-from" not in processes.run([OlderNetwork.program, "parameters", "set", "--help"]).stdout:
+        pytest.skip("the stories need approvals, which came with 0.11.0")
+    network = OlderNetwork(os.path.join(processes.folder("drec stories "), "net"), "--yields",
+                           f"{ROOT}/Genesis/yields.csv", trial_because="0.11.0 takes old readings only in a trial")
+    network.start()
+    fleet = StoryFleet(network, range(SEED, SEED + STORIES))
+    network.run("parameters", "set", "--approvals-from", str(int(time.time())), "--account-allowance-wh", "50000000",
+                "--yes", *fleet.initiative)
+    for number in range(ROUNDS):
+        fleet.play_round(number)
+    assert min(fleet.done.values()) > 0, fleet.done
+    network.run("parameters", "set", "--heartbeat-milliseconds", "0", *fleet.initiative)
+    before = answers(network, addresses(network))
+    assert len(before) > 3 * STORIES
+    network.kill(signal.SIGTERM)
+
+    network.program = DREC
+    network.start()
+    assert list(changes(before, answers(network, before), "")) == []
+    network.kill(signal.SIGTERM)
+    # The replay checks each block's roots, and compares its tables with the migrated ones.
+    network.run("node", "inspect", "--config", f"{network.directory}/node-0/node.json", "--replay")
+    print(f"{len(before)} answers are the same, after {dict(fleet.done)}")
