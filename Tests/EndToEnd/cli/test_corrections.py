@@ -149,16 +149,16 @@ class ReplacingTests(Corrections):
         self.assertIn("drec readings withdraw", refused[0]["reason"])
         self.assertEqual((len(refused), self.recorded(), self.log_size()), (30 * 288, [9_000_000], size))
 
-    def test_corrections_of_large_entries_take_one_transaction_for_each_entry(self):
+    def test_corrections_of_large_entries_take_few_transactions(self):
         start, step = datetime.datetime(2023, 6, 1), datetime.timedelta(minutes=5)
 
         def rows(numbers, watt_hours):
             return WINDOWS + "".join(f"ROOF,{start + n * step:%FT%TZ},{start + (n + 1) * step:%FT%TZ},{watt_hours}\n"
                                      for n in numbers)
 
-        # The two entries alternate in time, and a transaction has no room for both.
-        for first in (0, 1):
-            self.submit(rows(range(first, 10_000, 2), 1_000), "--quiet")
+        # The four entries alternate in time, and a transaction has no room for all of them.
+        for first in range(4):
+            self.submit(rows(range(first, 20_000, 4), 1_000), "--quiet")
         size = self.log_size()
         accepted = self.submit(rows(range(0, 80, 5), 900), "--replace")["accepted"]
         self.assertEqual((len(accepted), self.log_size()), (16, size + 2))
