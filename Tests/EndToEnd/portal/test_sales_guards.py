@@ -244,5 +244,8 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         self.drec("account", "sponsor", "--client", seller[3], *self.initiative)
         self.assertEqual(user.ask("POST", "/my/keys", {"do": "account-sponsor", "to": "A1", "sure": "yes"})[0], 303)
         self.assertEqual(prefilled(), ["", ""])
+        # An invoice from the very second of the change may be the former sponsor's.
+        changed = datetime.datetime.fromisoformat(self.ask(f"/v1/accounts/{seller[3]}")["sponsorChanged"])
+        poll("the next second", lambda: (datetime.datetime.now(datetime.UTC) - changed).total_seconds() >= 1)
         self.drec("sale", "accept", second, *invoice_options("OWN-2"), *seller)
         self.assertEqual(prefilled(), ["Kisumu", "OWN-2"])
