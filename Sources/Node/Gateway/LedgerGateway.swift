@@ -123,6 +123,8 @@ package protocol LedgerGateway: Sendable {
     func provenance(of range: DRECRange) async throws -> ProvenanceRecord?
     /// When and by which devices D-RECs were generated: exact, at the cost of their readings.
     func generation(of ranges: [DRECRange]) async throws -> GenerationSummary
+    /// When the MWh of a range were generated; nil where a part of it was never minted.
+    func periods(of range: DRECRange) async throws -> GenerationPeriods?
     /// The first readings behind some D-RECs, each once, as far as the node holds them.
     func readings(behind ranges: [DRECRange], limit: Int) async throws -> [ReadWindow]
     /// The latest reading for attestors that has a claim id.
@@ -388,13 +390,4 @@ package enum GatewayError: Error, Equatable, Sendable {
     case profileRefused(String)
     /// The answer needs history from before this node's snapshot; the text names the question.
     case beforeHistory(String)
-}
-
-extension LedgerGateway {
-    /// A proof in the form that the node chooses.
-    package func proof(
-        of subject: ProofSubject, goingOnFrom earlier: UInt64?
-    ) async throws -> ProofFile? {
-        try await proof(of: subject, goingOnFrom: earlier, form: ProofForm())
-    }
 }

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
+from harness.proxy import Proxy
 from harness.sales import pdf
 
 GROUP = ("InverterID,Inverter Brand Name,Installation Name,Issuer Organisation,Fuel Code,Technology Code,Capacity,"
@@ -88,6 +89,14 @@ class EvidentTests(PortalNetwork):
              {"day": "2024-09-30", "daysLeft": 122, "megawattHours": 1}], []])
         self.assertIn("2 MWh past the deadline of 2024-05-31  request 1 MWh by 2024-09-30 (in 121 days)",
                       self.drec(*due, "2024-06-01").stdout)
+
+    def test_what_is_due_is_found_without_a_list_of_readings(self):
+        owner, _, _, eacs = self.fleet()
+        with Proxy(self.network.public) as node:
+            due = self.json("registry", "due", "--owner", owner, "--programme", "1", "--public", node.url)["items"]
+        self.assertEqual([(item["eacs"], item["start"], item["end"]) for item in due],
+                         [(eacs, "2023-06-28T00:00:00Z", "2023-07-04T00:00:00Z")])
+        self.assertEqual([path.split("/")[-1] for _, path in node.asked if path.startswith("/v1/drecs/")], ["periods"])
 
     def test_the_portal_shows_the_next_deadline(self):
         today = datetime.datetime.now(datetime.UTC)

@@ -176,6 +176,17 @@ extension ListedGateway {
         return summary
     }
 
+    package func periods(of range: DRECRange) async throws -> GenerationPeriods? {
+        guard let time = try await generation(of: [range]).period else { return nil }
+        var answer = GenerationPeriods()
+        let months = CivilMonth(time.lowerBound)...CivilMonth(time.upperBound)
+        let energy = UInt64(range.energy.count)
+        answer.periods = [
+            .init(range: range, time: time, months: months, wattHours: energy, device: nil)
+        ]
+        return answer
+    }
+
     package func reading(claim id: Digest) async throws -> ReadRecord? { nil }
 
     package func suspended(among devices: DeviceRanges) async throws -> [DeviceID] { [] }

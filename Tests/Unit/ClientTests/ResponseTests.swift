@@ -39,6 +39,7 @@ struct ResponseTests {
             AnyResource(.selection(criteria)),
             AnyResource(.holding(range)),
             AnyResource(.provenance(of: range)),
+            AnyResource(.periods(of: range)),
             AnyResource(.eac(range)),
             AnyResource(.quote(offer: entry, units: 1)),
             AnyResource(.deferredEvidence(entry)),

@@ -82,7 +82,8 @@ import Verifier
         for (kind, id, parts) in [
             ("accounts", "A2", ["devices", "lots", "delegations", "transactions", "proof"]),
             ("devices", "D1", ["months", "revisions", "reads", "reservations", "proof"]),
-            ("drecs", "DREC101-2021-4", ["provenance", "proof"]), ("redemptions", "2", ["proof"]),
+            ("drecs", "DREC101-2021-4", ["provenance", "periods", "proof"]),
+            ("redemptions", "2", ["proof"]),
             ("reservations", "7", ["months", "devices", "deliveries", "waiting"]),
         ] {
             for part in parts {

@@ -264,6 +264,10 @@ extension NodeGateway {
         try await read { try $0.readings(behind: ranges, limit: limit) }
     }
 
+    package func periods(of range: DRECRange) async throws -> GenerationPeriods? {
+        try await read { try $0.periods(of: range) }
+    }
+
     package func generation(of ranges: [DRECRange]) async throws -> GenerationSummary {
         try await read { try $0.generation(of: ranges) }
     }

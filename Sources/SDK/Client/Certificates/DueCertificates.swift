@@ -6,7 +6,8 @@ import Wire
 /// Whole EACs that their owner can request from a registry: active, with standing evidence, and
 /// generated in periods that the programme's cadence has closed.
 ///
-/// Energy belongs to the period in which its reading begins, as in a device's months.
+/// Energy belongs to the period in which its reading begins. If a reading is divided, as at New
+/// Year, each part belongs to the period in which it begins.
 package struct DueCertificates {
     /// Consecutive EACs of one owner that a programme takes.
     package struct Run {
@@ -20,17 +21,6 @@ package struct DueCertificates {
         package fileprivate(set) var deadlines: [EvidentDeadline: UInt64] = [:]
     }
 
-    /// When the energy of one EAC was generated.
-    private struct Period {
-        let eac: UInt64
-        var energy: Range<Timestamp>
-        /// When its latest reading begins.
-        var latest: Timestamp
-    }
-
-    /// EACs that one question is about.
-    private static let atOnce = 100
-
     private let client: NodeClient
     private let time: Timestamp
     private let programmes: [V1.Programme]
@@ -43,7 +33,7 @@ package struct DueCertificates {
     ///   - number: the programme; nil for all.
     ///   - time: when the periods must be over.
     ///   - loaded: all programmes, and some pools, if the caller has them.
-    ///   - wanted: the parts of a range to examine. Each costs as much as it has readings.
+    ///   - wanted: the parts of a range to examine.
     package init(
         of owner: AccountID?, series: SeriesID? = nil, programme number: UInt64?,
         at time: Timestamp,
@@ -105,31 +95,37 @@ package struct DueCertificates {
     ) async throws {
         let fitting = programmes(for: series.project)
         guard !fitting.isEmpty else { return }
-        var periods: [Period] = []
-        for first in stride(
-            from: eacs.lowerBound, through: eacs.upperBound, by: DueCertificates.atOnce)
-        {
-            let last = min(eacs.upperBound, first + UInt64(DueCertificates.atOnce) - 1)
-            periods += try await self.periods(of: first...last, series)
+        guard let range = DRECRange(series: series, eacs: eacs) else { return }
+        let periods: [V1.GenerationPeriod] = try await client.periods(of: range).filter {
+            $0.wattHours == UInt64($0.range.energy.count)
         }
         for (programme, closed) in fitting {
-            for period in periods where period.latest < closed {
-                if let run = runs.last, run.series == series, run.owner == owner,
-                    run.programme.number == programme.number, run.eacs.upperBound + 1 == period.eac
-                {
-                    runs[runs.count - 1].eacs = run.eacs.lowerBound...period.eac
-                    runs[runs.count - 1].energy = run.energy.joined(period.energy)
-                } else {
-                    runs.append(
-                        Run(
-                            series: series, eacs: period.eac...period.eac, owner: owner,
-                            programme: programme, energy: period.energy))
-                }
-                guard programme.isAtEvident else { continue }
-                let deadline = EvidentDeadline(energyAt: period.energy.lowerBound)
-                runs[runs.count - 1].deadlines[deadline, default: 0] += 1
+            for period in periods where period.lastMonth.start < closed {
+                add(period, of: owner, programme)
             }
         }
+    }
+
+    private mutating func add(
+        _ period: V1.GenerationPeriod, of owner: AccountID, _ programme: V1.Programme
+    ) {
+        let series: SeriesID = period.range.series
+        guard let eacs = period.range.eacs, period.start <= period.end else { return }
+        let energy: Range<Timestamp> = period.start..<period.end
+        if let run = runs.last, run.series == series, run.owner == owner,
+            run.programme.number == programme.number, run.eacs.upperBound + 1 == eacs.lowerBound
+        {
+            runs[runs.count - 1].eacs = run.eacs.lowerBound...eacs.upperBound
+            runs[runs.count - 1].energy = run.energy.joined(energy)
+        } else {
+            runs.append(
+                Run(series: series, eacs: eacs, owner: owner, programme: programme, energy: energy))
+        }
+        guard programme.isAtEvident else { return }
+        // East of UTC, the first reading of a vintage begins in December.
+        let month: CivilMonth = max(period.firstMonth, CivilMonth(ordinal: series.vintage * 12))
+        let deadline: EvidentDeadline = .init(energyAt: month.start)
+        runs[runs.count - 1].deadlines[deadline, default: 0] += UInt64(eacs.count)
     }
 
     /// Programmes that take a project's energy, each with the end of what its cadence has closed.
@@ -151,38 +147,6 @@ package struct DueCertificates {
 
     /// How many months a period has.
     private static let months: [ProtoCadence: UInt32] = [.monthly: 1, .quarterly: 3]
-
-    /// Periods of the EACs that have all of their evidence.
-    private func periods(
-        of eacs: ClosedRange<UInt64>, _ series: SeriesID
-    ) async throws -> [Period] {
-        guard let range = DRECRange(series: series, eacs: eacs) else { return [] }
-        let energy = try await EnergyShares(of: range, client)
-        guard energy.total == UInt64(range.energy.count) else {
-            // Some of them lack evidence: which, smaller questions tell.
-            guard eacs.lowerBound < eacs.upperBound else { return [] }
-            let middle = (eacs.lowerBound + eacs.upperBound) / 2
-            return try await periods(of: eacs.lowerBound...middle, series)
-                + periods(of: middle + 1...eacs.upperBound, series)
-        }
-        var found: [Period] = []
-        var place = range.energy.lowerBound
-        let unit = WattHours.drecsPerEAC * WattHours.perDREC
-        for share in energy.shares {
-            let window = share.start..<share.end
-            let end = place + share.wattHours
-            for eac in place / unit + 1...(end - 1) / unit + 1 {
-                if found.last?.eac == eac {
-                    found[found.count - 1].energy = found[found.count - 1].energy.joined(window)
-                    found[found.count - 1].latest = max(found[found.count - 1].latest, share.start)
-                } else {
-                    found.append(Period(eac: eac, energy: window, latest: share.start))
-                }
-            }
-            place = end
-        }
-        return found
-    }
 }
 
 extension Range<Timestamp> {

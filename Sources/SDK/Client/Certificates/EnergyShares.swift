@@ -1,4 +1,3 @@
-import Localization
 package import Primitives
 
 /// The readings that some D-RECs are made of, each with its share.
@@ -60,11 +59,7 @@ package struct EnergyShares {
         }
         let known = found.reduce(provenance.verified?.frozenWattHours ?? 0) { $0 + $1.wattHours }
         guard !provenance.truncated.contains("history") || known >= UInt64(range.energy.count)
-        else {
-            throw ClientFailure.failed(
-                Phrase("This node does not hold the history of {range}.", ["range": "\(range)"]),
-                advice: "Ask one that does, with --public.")
-        }
+        else { throw ClientFailure.missingHistory(of: range) }
         shares += found
     }
 }

@@ -102,6 +102,12 @@ extension Resource<V1.Provenance> {
     }
 }
 
+extension Resource<V1.GenerationPeriods> {
+    package static func periods(of range: DRECRange) -> Self {
+        Self(Resource<V1.Holding>.holding(range).path + "/periods")
+    }
+}
+
 extension Resource<V1.EAC> {
     package static func eac(_ range: DRECRange) -> Self { Self(CertificateRecord.list.path(range)) }
 }

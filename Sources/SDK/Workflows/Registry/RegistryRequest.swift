@@ -47,9 +47,9 @@ extension Trading {
         let pools: [PoolID: V1.Project] = try await client.projects(ranges.map(\.series.project))
         for range in ranges where pools[range.series.project]?.facility == nil {
             // A node without the history must not stop the request.
-            let sources: [EnergyShares.Share] =
-                (try? await EnergyShares(of: range, client).shares) ?? []
-            guard Set(sources.map(\.device)).count > 1 else { continue }
+            let periods: [V1.GenerationPeriod] = (try? await client.periods(of: range)) ?? []
+            let devices: Set<DeviceID?> = .init(periods.map(\.device))
+            guard devices.count > 1 || devices.contains(nil) else { continue }
             return Phrase(
                 """
                 {certificates} mix several devices, which the registry must know as one group. \

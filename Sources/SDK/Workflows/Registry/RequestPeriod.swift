@@ -14,9 +14,14 @@ struct RequestPeriod {
     {
         self.rows = rows
         for earlier in requests {
-            for share in try await EnergyShares(of: earlier, client).shares {
-                previousEnd = max(previousEnd ?? share.end, share.end)
-                shared[share.device, default: []].insert(share.start)
+            for period in try await client.periods(of: earlier) {
+                previousEnd = max(previousEnd ?? period.end, period.end)
+                // Only these can share a reading with the request.
+                guard rows.contains(where: { period.start <= $0.start && $0.end <= period.end })
+                else { continue }
+                for share in try await EnergyShares(of: period.range, client).shares {
+                    shared[share.device, default: []].insert(share.start)
+                }
             }
         }
     }

@@ -66,7 +66,7 @@ extension OpenAPI {
         AttestedSubmission.fields.type, AttestorRecord.fields.type, OfferRecord.fields.type,
         CertificateRecord.fields.type, ProgrammeRecord.fields.type, GranuleRecord.fields.type,
         PolicyRecord.fields.type, BalanceRecord.fields.type, QuoteRecord.fields.type,
-        VerifiedEnergy.fields.type, DoubleClaimRecord.fields.type,
+        VerifiedEnergy.fields.type, DoubleClaimRecord.fields.type, GenerationPeriods.fields.type,
         AccountTotals.fields.type, ClientRecord.pageFields.type, FleetPage.fields.type,
         RecallRecord.fields.type, RecallScope.fields.type,
         InspectionRecord.fields.type, InspectionRecord.visitFields.type,

@@ -14,6 +14,7 @@ enum RecordedAddresses {
         "/v1/devices/{id}/proof": ["D1"],
         "/v1/projects/{id}": ["P101"],
         "/v1/drecs/{id}": ["DREC101-2021-1..20"],
+        "/v1/drecs/{id}/periods": ["DREC101-2021-1..20"],
         "/v1/drecs/{id}/provenance": ["DREC101-2021-1..20", "DREC101-2021-5"],
         "/v1/proofs/{id}": ["DREC101-2021-5", "D1"],
         "/v1/drecs/{id}/proof": ["DREC101-2021-5"],

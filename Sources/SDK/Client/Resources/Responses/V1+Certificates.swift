@@ -88,6 +88,24 @@ extension V1 {
         let standingParts: [Standing.Part]?
     }
 
+    /// When the MWh of a range were generated.
+    package struct GenerationPeriods: Response {
+        package let complete: Bool
+        package let next: DRECRange?
+        package let periods: [GenerationPeriod]
+    }
+
+    /// Consecutive MWh that each have their oldest and their latest energy in the same two months.
+    package struct GenerationPeriod: Response {
+        package let device: DeviceID?
+        package let end: Timestamp
+        package let firstMonth: CivilMonth
+        package let lastMonth: CivilMonth
+        package let range: DRECRange
+        package let start: Timestamp
+        package let wattHours: UInt64
+    }
+
     /// The owner of a part of a range.
     package struct Ownership: Response {
         package let account: AccountID

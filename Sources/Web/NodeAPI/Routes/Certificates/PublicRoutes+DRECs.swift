@@ -36,6 +36,12 @@ extension PublicRoutes {
             let record = try await asked.found("minted range", by: .drecs, gateway.provenance(of:))
             return Answer(CanonicalJSON(record, network: gateway.network.hash), .head)
         }
+        table.read(
+            "/v1/drecs/{id}/periods", "When its MWh were generated, joined by month.",
+            as: GenerationPeriods.fields, id: .range
+        ) { asked in
+            try await asked.found("minted range", by: .drecs, gateway.periods(of:))
+        }
         table.list(LotRecord.self, "Lots in the order of the axes.")
         table.list(RedemptionRecord.self, "Redemptions, newest first.")
         table.item(
