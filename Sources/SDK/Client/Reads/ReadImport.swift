@@ -46,11 +46,6 @@ package struct ReadImport: Sendable {
     /// by number: nodes store neighbours together, and a project's page names ranges of them.
     private static let devicesByName: Int = 64
 
-    /// Refusals of a row that may have been recorded before.
-    private static let repetitions: Set<RefusalCode?> = [
-        .alreadyRecorded, .windowsOverlap, .counterNotLater, .windowEmpty,
-    ]
-
     var signer: Signer
     /// This copy's share of the key's nonces.
     var transactionsAtOnce: Int = Signer.atOnce
@@ -219,8 +214,11 @@ package struct ReadImport: Sendable {
         private let kind: ProtoReadKind
 
         init(_ record: Intake.ReadRecord) {
-            (device, start, end) = (record.externalID, record.start, record.end)
-            (energy, kind) = (record.nanoWattHours, record.kind)
+            device = record.externalID
+            start = record.start
+            end = record.end
+            energy = record.nanoWattHours
+            kind = record.kind
         }
     }
 
@@ -229,7 +227,8 @@ package struct ReadImport: Sendable {
         records: [Intake.ReadRecord], repeated: [Intake.ReadRecord]
     ) {
         var seen: Set<Content> = []
-        var (first, repeated): ([Intake.ReadRecord], [Intake.ReadRecord]) = ([], [])
+        var first: [Intake.ReadRecord] = []
+        var repeated: [Intake.ReadRecord] = []
         for record in records {
             if seen.insert(Content(record)).inserted {
                 first.append(record)
@@ -238,72 +237,6 @@ package struct ReadImport: Sendable {
             }
         }
         return (first, repeated)
-    }
-
-    // MARK: Rows that can be accepted
-
-    /// The records that the ledger would accept now; the others are reported.
-    private mutating func withoutRefused(
-        _ records: [Intake.ReadRecord], _ aside: inout SetAside
-    ) async throws -> [Intake.ReadRecord] {
-        var records = records
-        var untried: [Intake.ReadRecord] = records
-        while !untried.isEmpty {
-            let (whole, _) = whole(untried)
-            let refusals = try await signer.client.refusedRows(
-                try rows(whole), account: signer.account, isDeferred: plan.isDeferred)
-            if refusals.isEmpty { break }
-            let refused = try refusals.map { (record: try $0.item(in: whole).record, refusal: $0) }
-            let repeated = refused.filter { mayBeRecorded($0.refusal.refusalCode) }.map(\.record)
-            // That a device is attested is said before anything of its rows, recorded or not.
-            let attested = refused.filter { $0.refusal.refusalCode == .deviceAssigned }.map(
-                \.record)
-            let matches = try await recorded.find(repeated + attested)
-            let empty = repeated.filter { record in
-                guard let match = matches[record.place], !match.isSame else { return false }
-                return match.read?.row.energy == .zero
-                    && aside.replacingEmpty.insert(record.place).inserted
-            }
-            let (done, freed) = try await replaceEmpty(by: empty)
-            let windows = try await recorded.windows(
-                at: repeated.filter { $0.kind == .aggregate && matches[$0.place]?.isSame != true })
-            let watched = Set(attested.map(\.externalID))
-            for (record, refusal) in refused
-            where !freed.contains(record.place) && !done.contains(record.place)
-                && !aside.stops(record)
-            {
-                let match = matches[record.place]
-                if refusal.refusalCode == .deviceAssigned {
-                    aside.assignments[record.externalID] = refusal.detail
-                    takeAttested(record, match, &aside)
-                } else if let match, match.isSame {
-                    report.recognise(record, match)
-                } else if refusal.refusalCode == .aboveExpected {
-                    aside.exceptional.append(record)
-                } else if refusal.refusalCode == .startMissing, watched.contains(record.externalID)
-                {
-                    // It goes on from a row that only evidence can bring.
-                    aside.evidence.append(record)
-                } else {
-                    aside.refuse(
-                        record,
-                        RefusedRow(record, refusal, insteadOf: match, at: windows[record.place]),
-                        &report)
-                }
-            }
-            let places = Set(refused.map(\.record.place)).subtracting(freed)
-            records.removeAll { places.contains($0.place) || aside.stops($0) }
-            // A dry run judges each device by its own rows.
-            let changed: Set<ExternalID> = .init(refused.map(\.record.externalID))
-            untried = records.filter { changed.contains($0.externalID) }
-        }
-        return records
-    }
-
-    private func mayBeRecorded(_ code: RefusalCode?) -> Bool {
-        // Under a lower yield that is said of a recorded payment before its overlap is.
-        let isOldPayment: Bool = recorded.payments != nil && code == .aboveDerived
-        return ReadImport.repetitions.contains(code) || isOldPayment
     }
 
     // MARK: Whole watt-hours
