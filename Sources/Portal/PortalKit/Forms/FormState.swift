@@ -11,6 +11,8 @@ package struct FormState: Sendable {
     package var problems: [String: String]
     /// A message above the page.
     package var notice: HTML
+    /// Whether this is the result of a form whose work was neither invalid nor refused.
+    package internal(set) var hasSucceeded: Bool = false
 
     package init(
         values: FormValues = FormValues(), problems: [String: String] = [:],

@@ -67,7 +67,7 @@ extension VisitorPage {
                 effects = try await business.consequences(of: procedure, text)
                 return .empty
             }
-            guard checked.values["do"].isEmpty else { return try await refuse(checked) }
+            guard checked.hasSucceeded else { return try await refuse(checked) }
             if let page = preview(procedure, effects, values, files, at: path) { return page }
         }
         do {
@@ -79,7 +79,7 @@ extension VisitorPage {
                 number = outcome.number
                 return HTML(outcome.message)
             }
-            guard state.values["do"].isEmpty else { return try await refuse(state) }
+            guard state.hasSucceeded else { return try await refuse(state) }
             return redirect(to: next(procedure, number) ?? path, saying: state.notice)
         } catch let new as ChangedPreview {
             return preview(procedure, new.effects, values, files, at: path) ?? .redirect(path)

@@ -30,7 +30,9 @@ extension VisitorPage {
         _ work: () async throws -> HTML
     ) async throws -> FormState {
         do {
-            return FormState(notice: try await work())
+            var state: FormState = .init(notice: try await work())
+            state.hasSucceeded = true
+            return state
         } catch let invalid as InvalidRequest {
             return names.state(values, invalid)
         } catch ClientFailure.refused(let reason) {

@@ -134,7 +134,7 @@ package struct CasesPage: VisitorPage {
         if [StandingApprovalPage.give, StandingApprovalPage.end].contains(form.values["do"]) {
             let state: FormState = try await StandingApprovalPage(visit: visit, papers: number)
                 .change(form.values)
-            guard state.values["do"].isEmpty else { return try await refused(page(number, state)) }
+            guard state.hasSucceeded else { return try await refused(page(number, state)) }
             return redirect(to: .paper(number), saying: state.notice)
         }
         var form: FileForm = form
