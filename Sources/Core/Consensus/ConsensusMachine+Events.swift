@@ -67,11 +67,11 @@ extension ConsensusMachine {
         case .hello(let hello): greet(hello, from: peer)
         case .fetch(let key):
             if let question = key.question { return answer(question: question, to: peer) }
-            let wasSettled: Bool = isSettledConfession(key, of: peer)
-            let isConfession: Bool = noteConfession(key, of: peer)
+            let wasSettled: Bool = isSettledLossNotice(key, of: peer)
+            let isLossNotice: Bool = recordLossNotice(key, of: peer)
             if wasSettled { return }
-            // Whoever lost its votes has to know where those are that did not.
-            if isConfession, forgetsThrough != ConsensusMachine.unknownView {
+            // An authority that lost its votes needs the positions of those that did not.
+            if isLossNotice, !hasUnboundedLoss {
                 effects.append(.send(.hello(hello), to: peer))
             }
             answer(key, to: peer)

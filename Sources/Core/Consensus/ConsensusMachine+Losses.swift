@@ -28,26 +28,29 @@ extension ConsensusMachine {
         return limit
     }
 
-    /// Stands for "how far is not known yet".
-    static var unknownView: View { View(.max - 1) }
+    /// Stands for "the last view with lost votes is not known yet". Every real view is below it, so
+    /// peers count on no vote of this authority.
+    private static var unknownView: View { View(.max - 1) }
 
-    /// What a peer is told first: that votes were lost, by asking for a finalization of the last
-    /// such view, and where this node stands.
-    ///
-    /// Nobody asks for a finalization otherwise, and a release that does not know the meaning just
-    /// answers. While nothing is signed there is no hello: whoever hears one may count on a memory.
+    /// Whether votes were lost, and it is not known yet up to which view. The authority then signs
+    /// nothing and sends no hello, because a peer that receives one relies on its memory.
+    var hasUnboundedLoss: Bool { forgetsThrough == ConsensusMachine.unknownView }
+
+    /// The first messages to a peer: a notice of lost votes, if any, and this node's position.
     var introduction: [ConsensusMessage] {
-        let isSilent: Bool = forgetsThrough == ConsensusMachine.unknownView
-        return confession + (isSilent ? [] : [.hello(hello)])
+        hasUnboundedLoss ? lossNotice : lossNotice + [.hello(hello)]
     }
 
     /// The message that names the last view with lost votes, if this epoch has one.
     ///
-    /// It is still sent when that view is final: a peer that heard only "not known yet" would
-    /// otherwise never count this authority's answers again.
-    var confession: [ConsensusMessage] {
+    /// It has the form of a request for that view's finalization, which is requested for no other
+    /// purpose. An older release that does not know this meaning simply responds to the request.
+    ///
+    /// It is still sent when that view is final: a peer that received only "not known yet" would
+    /// otherwise never count this authority's responses again.
+    var lossNotice: [ConsensusMessage] {
         guard ownIndex != nil, let signsAbove, signsAbove.epoch >= epoch else { return [] }
-        let limit: View = forgetsThrough ?? signsAbove.view
+        let limit: View = signsAbove.epoch == epoch ? signsAbove.view : ConsensusMachine.unknownView
         return [.fetch(CertificateKey(epoch: epoch, view: limit, kind: .finalize))]
     }
 
@@ -56,8 +59,10 @@ extension ConsensusMachine {
         signer != nil && ownIndex != nil && forgetsThrough == nil
     }
 
-    /// Takes the like of another authority in, and gives whether it was one.
-    mutating func noteConfession(_ key: CertificateKey, of peer: Peer) -> Bool {
+    /// Records another authority's ``lossNotice``.
+    ///
+    /// - Returns: false if the key is an ordinary request for a certificate.
+    mutating func recordLossNotice(_ key: CertificateKey, of peer: Peer) -> Bool {
         guard key.kind == .finalize, key.epoch == epoch, case .authority(let index) = peer,
             index != ownIndex, committee.key(at: index) != nil
         else { return false }
@@ -65,8 +70,8 @@ extension ConsensusMachine {
         return true
     }
 
-    /// Whether a confession was heard before and its view is final, so that it needs no reply.
-    func isSettledConfession(_ key: CertificateKey, of peer: Peer) -> Bool {
+    /// Whether a notice was received before and its view is final, so that it needs no reply.
+    func isSettledLossNotice(_ key: CertificateKey, of peer: Peer) -> Bool {
         guard key.kind == .finalize, key.epoch == epoch, case .authority(let index) = peer
         else { return false }
         return forgotten[index] == key.view && key.view <= finalised.view

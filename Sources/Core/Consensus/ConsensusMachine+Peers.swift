@@ -15,8 +15,8 @@ extension ConsensusMachine {
 
     /// Whoever is silent, since it does not know its own votes, has nothing to say about them.
     mutating func answer(question: UInt64, to peer: Peer) {
-        guard forgetsThrough != ConsensusMachine.unknownView else { return }
-        for message in confession + [.hello(hello(answering: question))] {
+        guard !hasUnboundedLoss else { return }
+        for message in lossNotice + [.hello(hello(answering: question))] {
             effects.append(.send(message, to: peer))
         }
     }

@@ -165,9 +165,9 @@ private struct FieldReader {
         default: throw .range("kind")
         }
         // An authority that resumes in an epoch's first view says so by naming view 0.
-        let isConfession: Bool = kind == .finalize && fetch.view == 0
+        let isLossNotice: Bool = kind == .finalize && fetch.view == 0
         return CertificateKey(
-            epoch: Epoch(fetch.epoch), view: try isConfession ? View(0) : view(fetch.view),
+            epoch: Epoch(fetch.epoch), view: try isLossNotice ? View(0) : view(fetch.view),
             kind: kind)
     }
 
