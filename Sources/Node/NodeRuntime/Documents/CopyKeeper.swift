@@ -86,24 +86,37 @@ actor CopyKeeper {
     func checkCopies() async throws {
         let all: Set<PublicKey> = Set(try await vault.possibleHolders())
         let present: Set<PeerConnection> = try await connectionsWithHolders()
-        var arrived: Set<PublicKey> = Set(present.subtracting(checked.connected).map(\.peer))
+        let arrived: Set<PublicKey> = .init(present.subtracting(checked.connected).map(\.peer))
         var silent: Set<PublicKey> = []
-        for held in arrived.isEmpty && all == checked.all ? [] : try await store.withCopy() {
+        if !arrived.isEmpty || all != checked.all {
+            silent = try await forgetLostCopies(asking: arrived, possibleHolders: all)
+        }
+        // A silent holder may still be catching up, and is asked again in the next round.
+        checked.connected = present.filter { !silent.contains($0.peer) }
+        checked.all = all
+    }
+
+    /// Marks each document for a new copy if one of its holders has left or lost its half.
+    ///
+    /// - Returns: the holders that did not respond. They are not asked about further documents.
+    private func forgetLostCopies(asking arrived: Set<PublicKey>, possibleHolders: Set<PublicKey>)
+        async throws -> Set<PublicKey>
+    {
+        var silent: Set<PublicKey> = []
+        for held in try await store.withCopy() {
             try Task.checkCancellation()
-            var isIntact: Bool = all.isSuperset(of: held.holders)
-            for holder in held.holders where isIntact && arrived.contains(holder) {
-                guard let isHeld = try await isHeld(held, by: holder) else {
-                    // It may still be catching up, and is asked again in the next round.
-                    arrived.remove(holder)
+            var isIntact: Bool = possibleHolders.isSuperset(of: held.holders)
+            for holder in held.holders where arrived.contains(holder) {
+                guard isIntact, !silent.contains(holder) else { continue }
+                if let isHeld = try await isHeld(held, by: holder) {
+                    isIntact = isHeld
+                } else {
                     silent.insert(holder)
-                    continue
                 }
-                isIntact = isHeld
             }
             if !isIntact { try await store.note(holders: [], of: held.key) }
         }
-        checked.connected = present.filter { !silent.contains($0.peer) }
-        checked.all = all
+        return silent
     }
 
     private func connectionsWithHolders() async throws -> Set<PeerConnection> {
@@ -126,11 +139,11 @@ actor CopyKeeper {
             let document = try await vault.intactFields(of: record)
         else { return true }
         guard !isObserver else {
-            return await vault.ask(holder, vault.request(.collect, about: record))?.held
+            return await vault.ask(holder, vault.request(.collect, about: record))?.isComplete
         }
         let key: CopyKey = CopyKey(for: document, holders: held.holders)
         let name: Digest = holder == held.holders.first ? key.copyName : key.keyName
-        return await vault.ask(holder, vault.request(.check, about: record, copy: name))?.held
+        return await vault.ask(holder, vault.request(.check, about: record, copy: name))?.isComplete
     }
 
     /// - Returns: the holder of the copy, and then that of its key; nil if none took it.
@@ -170,9 +183,9 @@ actor CopyKeeper {
         let key: CopyKey = CopyKey(for: document, holders: pair)
         let check: ProtoCopyRequest = vault.request(.check, about: record, copy: key.copyName)
         guard let known = await vault.ask(pair[0], check) else { return false }
-        if !known.held {
+        if !known.isComplete {
             guard try await sendContents(document, record, key, to: pair[0]),
-                await vault.ask(pair[0], check)?.held == true
+                await vault.ask(pair[0], check)?.isComplete == true
             else { return false }
         }
         // The key goes last, because its holder can compute the copy's name and write under it.

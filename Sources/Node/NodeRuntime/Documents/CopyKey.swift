@@ -19,6 +19,10 @@ struct CopyKey: Sendable {
         bytes = Digest.keyed(document.bytes, over: purpose + holders.flatMap(\.bytes)).bytes
     }
 
+    /// Tells a stored key from the first part of a copy. Holders store both alike, but a document's
+    /// encrypted fields are always longer: they have salts and the encryption's overhead.
+    static func isKey(_ stored: [UInt8]) -> Bool { stored.count == byteCount }
+
     /// The names under which the holders store the copy and the key.
     var copyName: Digest { Digest.sha256([1] + bytes) }
     var keyName: Digest { Digest.sha256([2] + bytes) }

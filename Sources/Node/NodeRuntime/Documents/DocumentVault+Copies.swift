@@ -32,10 +32,10 @@ extension DocumentVault {
     /// The possible holders among some connected peers.
     func holders(among peers: [PublicKey]) async throws -> [PublicKey] {
         try await possibleHolders().filter { holder in
-            let program: ProgramVersion? = gateway.peering?.program(of: holder).flatMap {
-                ProgramVersion(said: $0)
-            }
-            return peers.contains(holder) && program?.rules ?? 0 >= Self.copyRules
+            guard peers.contains(holder), let text = gateway.peering?.program(of: holder),
+                let program = ProgramVersion(said: text)
+            else { return false }
+            return program.rules >= Self.copyRules
         }
     }
 
@@ -75,7 +75,8 @@ extension DocumentVault {
         // This node may store one half itself.
         let own: ProtoCopyResponse = try await copies(of: record)
         let keys: [CopyKey] = ([own] + found.values).flatMap(\.keys)
-        var isUnreachable: Bool = found.values.contains(where: \.held) || hasAbsentObserver
+        var isUnreachable: Bool =
+            found.values.contains(where: \.mayHaveOriginal) || hasAbsentObserver
         found = found.filter { !$0.value.copies.isEmpty }
         request.step = .read
         for key in keys {
@@ -116,18 +117,21 @@ extension DocumentVault {
         }
         var response: ProtoCopyResponse = ProtoCopyResponse()
         switch (request.step, isOwnObserver) {
-        case (.check, false): response.held = try await store.isComplete(copy(request, of: record))
+        case (.check, false):
+            response.isComplete = try await store.isComplete(copy(request, of: record))
         case (.store, false): try await keep(request, of: record)
         case (.read, false): response.data = try await read(request, of: record)
         case (.find, false):
             response = try await copies(of: record)
-            response.held = try await has(part: Int(request.part), of: record) || hasAbsentObserver
+            response.mayHaveOriginal =
+                try await has(part: Int(request.part), of: record) || hasAbsentObserver
         case (.find, true):
             // This node has just looked for it on the observer's behalf.
-            response.held = !notes.isLost(Part(key: record.key, number: Int(request.part)))
+            let part: Part = .init(key: record.key, number: Int(request.part))
+            response.mayHaveOriginal = !notes.isLost(part)
         case (.collect, true):
-            response.held = try await store.isComplete(record.key)
-            if !response.held { notes.download(record, "") }
+            response.isComplete = try await store.isComplete(record.key)
+            if !response.isComplete { notes.download(record, "") }
         default: throw DocumentError.forbidden
         }
         response.answered = true
@@ -195,7 +199,7 @@ extension DocumentVault {
         var response: ProtoCopyResponse = ProtoCopyResponse()
         for held in try await store.copies(of: record.key) {
             let first: [UInt8] = try await store.read(part: DocumentStore.fieldsPart, of: held.key)
-            if first.count == CopyKey.byteCount {
+            if CopyKey.isKey(first) {
                 response.data += first
             } else {
                 response.copies.append(Data(held.key.commitment.bytes))
@@ -205,7 +209,20 @@ extension DocumentVault {
     }
 }
 
+/// Names for the field `held`, whose meaning depends on the request's step.
 extension ProtoCopyResponse {
+    /// For `check`, whether the peer has all of the copy or key; for `collect`, of the document.
+    var isComplete: Bool {
+        get { held }
+        set { held = newValue }
+    }
+
+    /// For `find`, whether the peer or a node behind it may still have the unencrypted part.
+    fileprivate var mayHaveOriginal: Bool {
+        get { held }
+        set { held = newValue }
+    }
+
     fileprivate var keys: [CopyKey] {
         let bytes: [UInt8] = Array(data)
         return stride(from: 0, to: bytes.count, by: CopyKey.byteCount).map {
