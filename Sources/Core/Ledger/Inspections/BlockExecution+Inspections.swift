@@ -48,10 +48,17 @@ extension BlockExecution {
         let hasDrawFields: Bool =
             !action.commitment.isEmpty || action.document > 0 || action.deadline > 0
         let hasRevealFields: Bool = action.hasPlan || action.hasSample || !action.secret.isEmpty
-        guard action.step == .draw ? action.inspection == 0 : !hasDrawFields,
-            action.findings.isEmpty != (action.step == .findings),
-            hasRevealFields == (action.step == .reveal)
-        else { throw Refusal(.inspectionInvalid, "step", "The fields do not fit this step.") }
+        let hasFindings: Bool = !action.findings.isEmpty
+        let fits: Bool =
+            switch action.step {
+            case .draw: action.inspection == 0 && !hasFindings && !hasRevealFields
+            case .findings: hasFindings && !hasDrawFields && !hasRevealFields
+            case .reveal: hasRevealFields && !hasDrawFields && !hasFindings
+            case .unspecified, .UNRECOGNIZED: !hasDrawFields && !hasFindings && !hasRevealFields
+            }
+        guard fits else {
+            throw Refusal(.inspectionInvalid, "step", "The fields do not fit this step.")
+        }
     }
 
     private mutating func draw(_ action: ProtoInspect, by id: AccountID) throws
@@ -64,7 +71,7 @@ extension BlockExecution {
         guard action.deadline > now, action.deadline - now <= LedgerLimits.inspectionSeconds else {
             throw Refusal(.periodInvalid, "deadline", "It must be within the next 180 days.")
         }
-        try requireCase(action.document, of: id, "document")
+        try requireCase(LogIndex(action.document), of: id, "document")
         var awaited: ProtoSeedBlockValue = ProtoSeedBlockValue()
         awaited.hash = Self.unknownBlock
         set(awaited, for: .seedBlock(context.height.rawValue + 1))
@@ -78,8 +85,8 @@ extension BlockExecution {
         return value
     }
 
-    private func requireCase(_ number: UInt64, of id: AccountID, _ field: String) throws {
-        let document: ProtoDocumentValue = try requireDocument(LogIndex(number), field)
+    private func requireCase(_ number: LogIndex, of id: AccountID, _ field: String) throws {
+        let document: ProtoDocumentValue = try requireDocument(number, field)
         guard document.kind == .case, document.author == id.rawValue else {
             throw Refusal(.documentInvalid, field, "It must be a case of \(id).")
         }
@@ -134,7 +141,7 @@ extension BlockExecution {
         guard try isAdverse ? mayAccuse(id, owner) : mayJudge(id, readingsOf: owner) else {
             throw Refusal(.reviewerNotIndependent, field, "\(id) is not independent of \(owner).")
         }
-        if finding.document > 0 { try requireCase(finding.document - 1, of: id, field) }
+        if let evidence = finding.evidence { try requireCase(evidence, of: id, field) }
     }
 
     /// - Returns: the hash of the block after the draw.

@@ -35,6 +35,15 @@ extension StateReader {
     }
 }
 
+extension ProtoInspectionFinding {
+    /// The case with the evidence. Unlike a draw's case it is optional, so the field `document`
+    /// holds its number plus 1, and 0 for none.
+    package var evidence: LogIndex? {
+        get { document == 0 ? nil : LogIndex(document - 1) }
+        set { document = newValue.map { $0.rawValue + 1 } ?? 0 }
+    }
+}
+
 extension ProtoInspectionSample {
     /// The same without each device's energy in the frame, as rules 9 require.
     package var forOlderRules: ProtoInspectionSample {

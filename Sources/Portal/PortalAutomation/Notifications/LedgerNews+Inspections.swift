@@ -1,3 +1,4 @@
+import Ledger
 import PortalCore
 import Primitives
 import Wire
@@ -18,11 +19,11 @@ extension LedgerNews {
         range.first = finding.device
         range.last = finding.device
         var news: LedgerNews = .init(kind: .deviceUnconfirmed, audience: .deviceOwners([range]))
-        // The field holds the number of the case plus one.
-        news.page =
-            finding.document > 0
-            ? .caseThread(LogIndex(finding.document - 1))
-            : PortalURL(publicPage: "/devices/\(DeviceID(finding.device))")
+        if let evidence = finding.evidence {
+            news.page = .caseThread(evidence)
+        } else {
+            news.page = PortalURL(publicPage: "/devices/\(DeviceID(finding.device))")
+        }
         return news
     }
 }

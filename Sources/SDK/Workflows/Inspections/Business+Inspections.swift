@@ -189,16 +189,15 @@ extension Business {
         if let old = inspection.visits.first(where: { $0.drawn.device == device.id })?.finding?
             .document, try await !header(old).withdrawn
         {
-            finding.document = old.rawValue + 1
+            finding.evidence = old
         }
         if !note.isEmpty || !files.isEmpty {
             let subject: Phrase = Phrase("Inspection of {id}", ["id": device.id.description])
             let fields: [String: String] = [
                 "subject": subject.localized, "about": device.id.description, "note": note,
             ]
-            let evidence: LogIndex = try await openCase(
+            finding.evidence = try await openCase(
                 fields, files: files, to: [device.owner, .initiative])
-            finding.document = evidence.rawValue + 1
         }
         var action: ProtoInspect = ProtoInspect()
         action.step = .findings
