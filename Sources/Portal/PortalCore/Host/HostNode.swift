@@ -15,39 +15,52 @@ package struct HostNode: Sendable {
     package let ledger: any HostLedger
     package let chain: any HostChain
     /// Whether the node began from a snapshot.
-    package var lacksHistory: Bool = false
-    package var usesRegistries: @Sendable () async throws -> Bool = { false }
-    package var usesEDM: @Sendable () async throws -> Bool = { false }
+    package let lacksHistory: Bool
+    package let usesRegistries: @Sendable () async throws -> Bool
+    package let usesEDM: @Sendable () async throws -> Bool
+    /// Returns when the node has every block that was final at the call, and throws if too few
+    /// authorities respond.
     package let catchUp: @Sendable () async throws -> Void
     /// The roots of all erased profiles; nil if there are still as many as the argument says.
     package let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
     package let devicesWithProfiles: @Sendable (Set<Digest>) async throws -> [Device]
-    package var ownedDevices: @Sendable (AccountID) async throws -> DeviceRanges = { _ in
-        DeviceRanges(kept: [])
-    }
+    package let ownedDevices: @Sendable (AccountID) async throws -> DeviceRanges
     /// The private fields of each device. The caller must check who may see them.
-    package var deviceProfiles:
-        @Sendable ([DeviceID], Timestamp) async throws -> [[String: String]] = { _, _ in [] }
+    package let deviceProfiles: @Sendable ([DeviceID], Timestamp) async throws -> [[String: String]]
     /// A document's contents if this node has a copy. The caller must check who may see them.
-    package var heldDocument: @Sendable (LogIndex) async throws -> Document? = { _ in nil }
+    package let heldDocument: @Sendable (LogIndex) async throws -> Document?
     /// An account's purchases and sales before an entry, or only those of one buyer.
-    package var salesList:
+    package let salesList:
         @Sendable (AccountID, _ buyer: AccountID?, _ end: LogIndex?, _ limit: Int) async throws ->
-            SalesList = { _, _, _, _ in ([], [:], nil) }
+            SalesList
 
-    /// - Parameter catchUp: returns when the node has every block that was final at the call, and
-    ///   throws if too few authorities answer.
+    /// No query has a default, because a forgotten one would show empty lists without an error.
     package init(
-        ledger: any HostLedger, chain: any HostChain,
+        ledger: any HostLedger, chain: any HostChain, lacksHistory: Bool,
+        usesRegistries: @escaping @Sendable () async throws -> Bool,
+        usesEDM: @escaping @Sendable () async throws -> Bool,
         catchUp: @escaping @Sendable () async throws -> Void,
         erasedProfiles: @escaping @Sendable (Int?) async throws -> [Digest]?,
-        devicesWithProfiles: @escaping @Sendable (Set<Digest>) async throws -> [Device]
+        devicesWithProfiles: @escaping @Sendable (Set<Digest>) async throws -> [Device],
+        ownedDevices: @escaping @Sendable (AccountID) async throws -> DeviceRanges,
+        deviceProfiles:
+            @escaping @Sendable ([DeviceID], Timestamp) async throws -> [[String: String]],
+        heldDocument: @escaping @Sendable (LogIndex) async throws -> Document?,
+        salesList:
+            @escaping @Sendable (AccountID, AccountID?, LogIndex?, Int) async throws -> SalesList
     ) {
         self.ledger = ledger
         self.chain = chain
+        self.lacksHistory = lacksHistory
+        self.usesRegistries = usesRegistries
+        self.usesEDM = usesEDM
         self.catchUp = catchUp
         self.erasedProfiles = erasedProfiles
         self.devicesWithProfiles = devicesWithProfiles
+        self.ownedDevices = ownedDevices
+        self.deviceProfiles = deviceProfiles
+        self.heldDocument = heldDocument
+        self.salesList = salesList
     }
 
     /// Background work calls this first: on an old state it would skip or repeat things.

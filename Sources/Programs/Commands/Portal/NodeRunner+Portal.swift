@@ -77,27 +77,27 @@ extension HostNode {
             ledger: GatewayLedger(gateway: node.gateway),
             chain: StoredChain(
                 network: node.gateway.network.hash, store: store, registry: profiles),
+            lacksHistory: store.base != nil,
+            usesRegistries: { try await node.gateway.usesRegistries() },
+            usesEDM: { try await node.gateway.usesEDM() },
             catchUp: { try await node.gateway.catchUp() },
             erasedProfiles: { try await profiles.erasedRoots(unlessCount: $0) },
             devicesWithProfiles: { roots in
                 try await store.read { try $0.devices(withProfiles: roots) }
+            },
+            ownedDevices: { owner in try await store.read { try $0.devices(ownedBy: owner) } },
+            deviceProfiles: { devices, time in
+                let roots: [Digest] = try await store.read {
+                    try $0.profileRoots(ofDevices: devices, at: time)
+                }
+                return try await profiles.values(of: roots).map { $0 ?? [:] }
+            },
+            heldDocument: { try await node.gateway.documents?.heldContents(of: $0) },
+            salesList: { account, buyer, end, limit in
+                try await store.read {
+                    try $0.salesList(of: account, buyer: buyer, before: end, limit: limit)
+                }
             })
-        lacksHistory = store.base != nil
-        usesRegistries = { try await node.gateway.usesRegistries() }
-        usesEDM = { try await node.gateway.usesEDM() }
-        ownedDevices = { owner in try await store.read { try $0.devices(ownedBy: owner) } }
-        deviceProfiles = { devices, time in
-            let roots: [Digest] = try await store.read {
-                try $0.profileRoots(ofDevices: devices, at: time)
-            }
-            return try await profiles.values(of: roots).map { $0 ?? [:] }
-        }
-        heldDocument = { try await node.gateway.documents?.heldContents(of: $0) }
-        salesList = { account, buyer, end, limit in
-            try await store.read {
-                try $0.salesList(of: account, buyer: buyer, before: end, limit: limit)
-            }
-        }
     }
 }
 
