@@ -54,7 +54,7 @@ struct JobPage: VisitorPage {
     /// A file that names no time zone is read in its devices' zone. The confirmation's hidden
     /// fields then name that zone, so the job records what was shown.
     private func review(_ job: Job, _ values: FormValues) async throws -> UploadReviewModel {
-        let model: UploadReviewModel = try await .init(job, file(job, values), visitor, jobs)
+        let model: UploadReviewModel = try await examine(file(job, values), of: job)
         guard case .readings(let found) = model.content, let zone = found.proposedZone else {
             return model
         }
@@ -63,7 +63,7 @@ struct JobPage: VisitorPage {
         let local: UploadedFile = .init(
             path: jobs.files.file(job.id), account: job.account, choices: choices,
             replaces: model.replaces)
-        var localModel: UploadReviewModel = try await .init(job, local, visitor, jobs)
+        var localModel: UploadReviewModel = try await examine(local, of: job)
         localModel.assumedZone = zone
         return localModel
     }
@@ -139,7 +139,7 @@ struct JobPage: VisitorPage {
         let shown: UploadedFile = .init(
             path: jobs.files.file(job.id), account: job.account, choices: choices,
             replaces: file.replaces && job.kind == .reads)
-        let model: UploadReviewModel = try await .init(job, shown, visitor, jobs)
+        let model: UploadReviewModel = try await examine(shown, of: job)
         // After a double click, the change is the job's own work.
         guard ![seen, ""].contains(model.figures), try await store.job(job.id)?.state == .preview
         else { return nil }
