@@ -5,7 +5,7 @@ import LedgerSchema
 import Primitives
 import Wire
 
-/// Runs of D-RECs by what the devices are that their energy is from.
+/// Indexes runs of D-RECs by the type and the off-taker of the devices that generated them.
 extension ChainAccess {
     /// Runs that are held in memory while a file is indexed.
     private static let runsAtOnce = 10_000
@@ -53,11 +53,18 @@ extension ChainAccess {
         private var revisions: [UInt64: [Revision]] = [:]
         private var latest: Stretch?
 
+        /// A device's type and off-taker during one of its revisions.
+        private struct Description {
+            let times: Range<UInt64>
+            let kind: Int
+            let offTaker: Int
+        }
+
         private struct Stretch {
             let series: SeriesID
             /// The device of its last row.
             let device: UInt64
-            /// For which moments that device is the same.
+            /// The times in which that device keeps its revision.
             let times: Range<UInt64>
             let kind: Int
             let offTaker: Int
@@ -96,16 +103,10 @@ extension ChainAccess {
                 return
             }
             if revisions[device] == nil { try load(device...device, from: access) }
-            let known = revisions[device] ?? []
-            // No later revision begins before the end of a read that was accepted (L1), so the
-            // answer is the same whenever it is asked for.
-            let next = known.dropFirst().firstIndex { $0.effective > time } ?? known.endIndex
-            let begin = next > 1 ? known[next - 1].effective : 0
-            let end = next < known.count ? known[next].effective : .max
-            let kind: Int = next > 0 ? Int(known[next - 1].device.kind) : 0
-            let offTaker: Int = next > 0 ? Int(known[next - 1].device.offTaker) : 0
+            let current: Description = Self.description(
+                at: time, in: revisions[device, default: []])
             var start: UInt64 = offset
-            if let latest, latest.kind == kind, latest.offTaker == offTaker,
+            if let latest, latest.kind == current.kind, latest.offTaker == current.offTaker,
                 latest.series == series, latest.offset + latest.length == offset
             {
                 start = latest.offset
@@ -113,8 +114,30 @@ extension ChainAccess {
                 finish()
             }
             latest = Stretch(
-                series: series, device: device, times: begin..<end, kind: kind, offTaker: offTaker,
-                offset: start, length: offset + length - start)
+                series: series, device: device, times: current.times, kind: current.kind,
+                offTaker: current.offTaker, offset: start, length: offset + length - start)
+        }
+
+        /// The first revision also covers all earlier times.
+        ///
+        /// No later revision starts before the end of an accepted reading (L1), so the type and
+        /// the off-taker at a reading's time never change.
+        private static func description(at time: UInt64, in revisions: [Revision]) -> Description {
+            guard var device: DeviceOutline = revisions.first?.device else {
+                return Description(times: 0..<UInt64.max, kind: 0, offTaker: 0)
+            }
+            var start: UInt64 = 0
+            var end: UInt64 = .max
+            for revision in revisions.dropFirst() {
+                if revision.effective > time {
+                    end = revision.effective
+                    break
+                }
+                device = revision.device
+                start = revision.effective
+            }
+            return Description(
+                times: start..<end, kind: Int(device.kind), offTaker: Int(device.offTaker))
         }
 
         private mutating func finish() {
