@@ -1,4 +1,3 @@
-import CYields
 import Client
 import Foundation
 import Ledger
@@ -50,21 +49,18 @@ final class BenchCluster: Sendable {
         in folder: String, _ link: Link, peerPort: Int, by program: URL?
     ) throws {
         try Data(programmes.utf8).write(to: URL(filePath: folder + "/table.csv"))
-        try Data(String(cString: drec_packaged_yields()).utf8)
-            .write(to: URL(filePath: folder + "/yields.csv"))
-        let process: Process = .init()
-        process.executableURL = program
-        process.arguments = [
+        try Data(YieldTable.packagedFile).write(to: URL(filePath: folder + "/yields.csv"))
+        let arguments: [String] = [
             "network", "new", folder + "/net", "--name", "bench", "--authorities", "4",
             "--programmes", folder + "/table.csv", "--yields", folder + "/yields.csv",
             "--public-port", "\(link.publicPort)", "--member-port", "\(link.memberPort)",
             "--peer-port", "\(peerPort)",
         ]
-        process.standardOutput = FileHandle.nullDevice
-        try process.run()
+        let log: String = folder + "/command.log"
+        let process: Process = try start(program, arguments, log: log, over: link)
         while process.isRunning { usleep(10_000) }
         guard process.terminationStatus == 0 else {
-            throw ClientFailure.failed("the network could not be created")
+            throw ClientFailure.failed("the network could not be created:\n\(LogFile.end(of: log))")
         }
     }
 
@@ -148,6 +144,12 @@ final class BenchCluster: Sendable {
 
     /// Starts the measured program, with both of its streams going to a file.
     func start(_ arguments: [String], log: String, over link: Link? = nil) throws -> Process {
+        try Self.start(program, arguments, log: log, over: link ?? self.link)
+    }
+
+    private static func start(_ program: URL?, _ arguments: [String], log: String, over link: Link)
+        throws -> Process
+    {
         try Data().write(to: URL(fileURLWithPath: log))
         let output = try FileHandle(forWritingTo: URL(fileURLWithPath: log))
         defer { try? output.close() }
@@ -155,11 +157,12 @@ final class BenchCluster: Sendable {
         process.executableURL = program
         process.arguments = arguments
         var environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("DREC_") }
-        environment["DREC_PUBLIC"] = "http://127.0.0.1:\((link ?? self.link).publicPort)"
-        environment["DREC_MEMBER"] = "http://127.0.0.1:\((link ?? self.link).memberPort)"
+        environment["DREC_PUBLIC"] = "http://127.0.0.1:\(link.publicPort)"
+        environment["DREC_MEMBER"] = "http://127.0.0.1:\(link.memberPort)"
         process.environment = environment
         process.standardInput = FileHandle.nullDevice
-        (process.standardOutput, process.standardError) = (output, output)
+        process.standardOutput = output
+        process.standardError = output
         try process.run()
         return process
     }

@@ -16,9 +16,11 @@ package enum YieldTable {
         try TableFile.reading(path, yields(of:))
     }
 
-    /// The table that comes with the program.
+    /// The CSV file that comes with the program.
+    static var packagedFile: [UInt8] { Array(String(cString: drec_packaged_yields()).utf8) }
+
     static func packaged() throws -> [GenesisDocument.CountryYield] {
-        try yields(of: TableFile(bytes: Array(String(cString: drec_packaged_yields()).utf8)))
+        try yields(of: TableFile(bytes: packagedFile))
     }
 
     private static func yields(of table: TableFile) throws -> [GenesisDocument.CountryYield] {
