@@ -21,9 +21,7 @@ extension BlockExecution {
         let windows: [ReadWindow] = try rows.map { row in
             guard row.start <= row.end else { throw Refusal(.windowEmpty, "reads") }
             guard row.end <= context.time else { throw Refusal(.windowInFuture, "reads") }
-            return ReadWindow(
-                device: row.device, start: row.start, end: row.end, energy: row.energy,
-                kind: row.kind)
+            return ReadWindow(row)
         }
         if var allowance = try state.allowance(of: owner, context.parameters, at: context.time),
             allowance.take(min(spent, allowance.left))
