@@ -36,17 +36,21 @@ package enum NonceChoice: Sendable, Equatable {
     }
 }
 
-/// A signed transaction, with its id and the nonce of its first key.
+/// A signed transaction, with its id, its expiry and the nonce of its first key.
 package struct SignedBytes: Sendable {
     package let bytes: Data
     package let id: Digest
     package let nonce: Nonce
+    let notAfter: UInt64
 
+    /// Decodes only the body, because decoding a whole transaction hashes every reading again.
     package init(_ bytes: Data) throws {
-        let body = try ProtoSignedTransaction(serializedBytes: bytes).body
+        let bodyBytes: Data = try ProtoSignedTransaction(serializedBytes: bytes).body
+        let body: ProtoTransactionBody = try .init(serializedBytes: bodyBytes)
         self.bytes = bytes
-        id = Digest.tagged(.transaction, Array(body))
-        nonce = Nonce(try ProtoTransactionBody(serializedBytes: body).signers.first?.nonce ?? 0)
+        id = Digest.tagged(.transaction, Array(bodyBytes))
+        nonce = Nonce(body.signers.first?.nonce ?? 0)
+        notAfter = body.notAfter
     }
 }
 

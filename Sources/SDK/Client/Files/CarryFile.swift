@@ -2,9 +2,7 @@ import Foundation
 import Intake
 import Ledger
 import Primitives
-import SwiftProtobuf
 import Synchronization
-import Wire
 
 /// What devices' reads left over below one watt-hour, kept between runs.
 ///
@@ -64,13 +62,9 @@ final class CarryFile: Sendable {
     func expect(_ sent: [(bytes: Data, changed: [DeviceID: FractionCarry])]) throws {
         var change = CarryStore.Change()
         for (bytes, changed) in sent where state.withLock({ $0.store.differs(from: changed) }) {
-            // Decoding all of it would hash every reading again.
-            let body: Data = try ProtoSignedTransaction(serializedBytes: bytes).body
+            let signed: SignedBytes = try .init(bytes)
             change.sent.append(
-                .init(
-                    transaction: Digest.tagged(.transaction, Array(body)),
-                    until: try ProtoTransactionBody(serializedBytes: body).notAfter,
-                    carries: changed))
+                .init(transaction: signed.id, until: signed.notAfter, carries: changed))
         }
         try state.withLock { try $0.store.record(change) }
     }
