@@ -4,12 +4,12 @@ import json
 import os
 import signal
 import time
-import urllib.parse
 
 import pytest
 
 from harness import processes
 from harness.meter_stories import StoryFleet
+from harness.routes import differences, readable_routes, with_id
 from harness.settings import DREC, ROOT, SEED
 from harness.single_node import Network
 
@@ -29,35 +29,22 @@ def addresses(network):
         return json.loads(network.get(path)[1])
 
     entries = [str(number) for number in range(1, ask("/v1/status")["logSize"], 7)]
-    lots = [urllib.parse.quote(lot["range"]) for lot in ask("/v1/lots?limit=40")["items"]]
+    lots = [lot["range"] for lot in ask("/v1/lots?limit=40")["items"]]
     kinds = [entries, lots, *([f"{letter}{number}" for number in range(1, 7)] for letter in "AP")]
-    for route, methods in ask("/openapi.json")["paths"].items():
-        if "get" not in methods or not route.startswith("/v1/") or route.startswith(OWN) or "proof" in route:
+    for route in readable_routes(network, without=OWN):
+        if not route.startswith("/v1/") or "proof" in route:
             continue
-        before, _, rest = route.partition("{")
-        if not rest:
+        if "{" not in route:
             yield route
-        elif before == "/v1/devices/":
-            yield from (f"{before}D{number + 1}{rest.partition('}')[2]}" for number in range(STORIES))
-        else:
-            yield from (before + one + rest.partition("}")[2] for ids in kinds for one in ids if "{" not in rest)
+        elif route.startswith("/v1/devices/{"):
+            yield from (with_id(route, f"D{number + 1}") for number in range(STORIES))
+        elif route.count("{") == 1:
+            yield from (with_id(route, one) for ids in kinds for one in ids)
 
 
 def answers(network, paths):
     return {path: json.loads(body) for path in paths for status, body in [network.get(path)]
             if status == 200 and body.startswith(b"{")}
-
-
-def changes(old, new, place):
-    """New members are no change."""
-    if isinstance(old, dict) and isinstance(new, dict):
-        for key, value in old.items():
-            yield from changes(value, new.get(key), f"{place}.{key}")
-    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
-        for pair in zip(old, new):
-            yield from changes(*pair, place)
-    elif old != new:
-        yield f"{place}: {str(old)[:150]} became {str(new)[:150]}"
 
 
 @pytest.mark.upgrade
@@ -80,7 +67,7 @@ def test_an_older_chain_of_stories_has_the_same_roots_and_answers():
 
     network.program = DREC
     network.start()
-    assert list(changes(before, answers(network, before), "")) == []
+    assert list(differences(before, answers(network, before), allow_new_members=True)) == []
     network.kill(signal.SIGTERM)
     # The replay checks each block's roots, and compares its tables with the migrated ones.
     network.run("node", "inspect", "--config", f"{network.directory}/node-0/node.json", "--replay")

@@ -3,7 +3,6 @@
 import json
 import pathlib
 import re
-import urllib.parse
 import urllib.request
 
 import pytest
@@ -12,6 +11,7 @@ from harness import processes
 from harness.cluster import Node
 from harness.portal_client import Client
 from harness.portal_cluster import PortalCluster
+from harness.routes import differences, readable_routes, with_id
 from harness.sales import invoice_options
 from harness.settings import ROOT
 
@@ -108,12 +108,10 @@ def paths(full):
     lots = [lot["range"] for lot in full.pages("/v1/lots")]
     numbers = [*map(str, range(1, full.await_status()["logSize"]))]
     kinds = [numbers, lots, *([f"{letter}{number}" for number in (1, 2, 3)] for letter in "ADP")]
-    for route, methods in full.ask("/openapi.json")["paths"].items():
-        if "get" not in methods or route.startswith(OWN):
-            continue
+    for route in readable_routes(full, without=OWN):
         for ids in kinds if "{" in route else [[""]]:
             for one in ids:
-                path = re.sub(r"\{\w+}", urllib.parse.quote(one), route)
+                path = with_id(route, one)
                 status = full.get(path)[0]
                 if status == 200:
                     yield path
@@ -129,17 +127,6 @@ def admits_its_gap(text):
 def history_header(node, path):
     with urllib.request.urlopen(f"http://127.0.0.1:{node.settings()['public']['port']}{path}") as answer:
         return answer.headers["DREC-History-After"]
-
-
-def differences(right, given, place=""):
-    if isinstance(right, dict) and isinstance(given, dict):
-        for key in right.keys() | given.keys():
-            yield from differences(right.get(key), given.get(key), f"{place}.{key}")
-    elif isinstance(right, list) and isinstance(given, list) and len(right) == len(given):
-        for pair in zip(right, given):
-            yield from differences(*pair, place)
-    elif right != given:
-        yield f"{place}: {str(right)[:150]} became {str(given)[:150]}"
 
 
 def start_from_snapshot(site):
