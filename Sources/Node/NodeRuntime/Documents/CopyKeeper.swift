@@ -77,8 +77,9 @@ actor CopyKeeper {
                 try await store.note(holders: [], of: held.key)
                 return
             }
-            let pause: Duration = retries[held.key].map { $0.pause * 2 } ?? Self.pauses.lowerBound
-            retries[held.key] = Retry(pause: min(pause, Self.pauses.upperBound), due: .now + pause)
+            var pause: Duration = Self.pauses.lowerBound
+            if let last = retries[held.key] { pause = min(last.pause * 2, Self.pauses.upperBound) }
+            retries[held.key] = Retry(pause: pause, due: .now + pause)
         }
     }
 
