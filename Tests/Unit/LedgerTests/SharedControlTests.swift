@@ -114,6 +114,21 @@ struct SharedControlTests {
         try ledger.expect(.authorityChangeUnknown, Sample.approve(change), by: members[1])
     }
 
+    @Test("Regaining an account discards the seat keys of its thief", arguments: [false, true])
+    mutating func stolenSeat(isApproved: Bool) throws {
+        let thief = Party(account: 1, keys: ["initiative"] + Sample.keyNames("thief"))
+        try ledger.perform(Sample.join("seat 1", keys: "thief"), by: thief)
+        let seat = Sample.seat("seat 1", of: 1, keys: "thief")
+        let rotation = Sample.propose(
+            [Sample.replace("seat 1", by: seat)], effective: ledger.now.rawValue + 4 * week)
+        let number = try ledger.perform(rotation, by: members[1])
+        if isApproved { try ledger.vote(number, by: 2, 3, 4) }
+        let removal = try ledger.perform(Consortium.removal(of: "seat 4"), by: members[2])
+        try ledger.decide(Consortium.successor("vault"))
+        #expect(try ledger.state.openAuthorityChanges().map(\.number.rawValue) == [removal])
+        try ledger.expect(.notShown, rotation, by: members[1])
+    }
+
     @Test("The first of two rival proposals wins, under the notice that held when it was made")
     mutating func rivals() throws {
         let first = try ledger.perform(

@@ -104,7 +104,7 @@ extension BlockExecution {
         if hasSharedControl, account.kind.mayHoldSeats { try cancelVotes(of: id) }
     }
 
-    /// Removes all keys and delegations.
+    /// Removes all keys and delegations, and a member's keys for future seats.
     mutating func endAccess(to account: inout ProtoAccountValue, id: AccountID) throws {
         for key in account.keys {
             try removeKey(key, of: &account, id: id, "account")
@@ -112,6 +112,7 @@ extension BlockExecution {
         for delegate in account.delegates {
             try endDelegation(to: AccountID(delegate), of: &account, id: id)
         }
+        if hasRules10, account.kind.mayHoldSeats { try discardSeatKeys(of: id) }
     }
 
     mutating func commitProfile(_ action: ProtoCommitProfile, of id: AccountID) throws {

@@ -128,6 +128,20 @@ extension BlockExecution {
         record(.authorityJoined(event))
     }
 
+    /// Forgets the keys that an account has published for seats, and withdraws the changes that
+    /// would seat them, since a thief may have published them (L60).
+    mutating func discardSeatKeys(of id: AccountID) throws {
+        if try !state.authorityJoins(of: id).joins.isEmpty {
+            state.set(nil, for: .authorityJoins(of: id))
+        }
+        for change in try state.openAuthorityChanges() where change.value.status != .fixed {
+            let seatsAccount: Bool = change.value.changes.contains {
+                $0.hasTo && $0.to.account == id.rawValue
+            }
+            if seatsAccount { try withdraw(change) }
+        }
+    }
+
     // MARK: Parts
 
     /// One vote gives a newcomer both its account and its seat (L67).
