@@ -98,6 +98,7 @@ class AggregatorJourney:
         self.port = network.first.port + 2
         self.users = {name: self.join(name) for name in people}
         self.program = Program(self.port, self.users["aggregator"].token(roles="clients"))
+        assert self.program.send(self.ids["aggregator"], "registry-tasks")["items"] == []
         self.buyer = Program(self.port, self.users["buyer"].token(roles="trading"))
         self.chance = random.Random(SEED)
         self.first_day = network.today

@@ -55,14 +55,17 @@ extension TokenRequest {
     }
 
     func registryTasks() async throws -> ResultResponse {
-        ResultResponse(json: ["items": .array(try await business(.all).registrySteps().map(\.json))]
-        )
+        let steps: [RegistryStep] = try await business(registryRoles).registrySteps()
+        return ResultResponse(json: ["items": .array(steps.map(\.json))])
     }
+
+    /// A token for clients can request certificates, so it must get their files too.
+    private var registryRoles: KeyRoles { caller.roles == caller.keyRoles ? .all : .trading }
 
     func registryFiles() async throws -> Response {
         do {
             return try await Download(
-                business(.all).registryFiles(of: parameter("id")) { _ in nil },
+                business(registryRoles).registryFiles(of: parameter("id")) { _ in nil },
                 name: "registry-request.zip"
             ).response()
         } catch is InvalidRequest {

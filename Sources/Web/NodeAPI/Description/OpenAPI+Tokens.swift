@@ -109,7 +109,7 @@ extension OpenAPI {
 
     static let idempotencyKey = parameter(
         "Idempotency-Key", in: "header",
-        .text("Requests with the same key run once. Keys are remembered for a week."),
+        .text("A token's requests with the same key run once. Keys are remembered for a week."),
         isRequired: false)
 
     private static let registration: TokenOperation = TokenOperation(
