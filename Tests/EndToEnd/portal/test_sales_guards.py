@@ -249,3 +249,13 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         poll("the next second", lambda: (datetime.datetime.now(datetime.UTC) - changed).total_seconds() >= 1)
         self.drec("sale", "accept", second, *invoice_options("OWN-2"), *seller)
         self.assertEqual(prefilled(), ["Kisumu", "OWN-2"])
+
+    def test_an_invoice_form_forgets_the_bank_of_a_former_delegate(self):
+        seller, _, page = self.shop(sponsor=self.aggregator)
+        self.drec("account", "delegation", "set", "A2", "--roles", "trading", *seller)
+        first, second = (self.number(*self.order(page, amount)) for amount in (100, 200))
+        self.drec("sale", "accept", first, *invoice_options("SPONSOR-1"), *self.aggregator[:2], *seller[2:])
+        user = self.user(seller)
+        self.assertIn("SPONSOR-1", user.ask("GET", f"/my/sales/{second}")[2])
+        self.drec("account", "delegation", "set", "A2", "--roles", "metering", *seller)
+        self.assertNotIn("SPONSOR-1", user.ask("GET", f"/my/sales/{second}")[2])

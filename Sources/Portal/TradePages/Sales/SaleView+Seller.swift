@@ -129,9 +129,7 @@ extension SaleView {
     func prefilled(_ form: ProcedureForm) -> ProcedureForm {
         var form: ProcedureForm = form
         let last: Invoice? = model.lastInvoice
-        // An earlier invoice may have the former sponsor's details.
-        let since: Timestamp = model.parties[deal.seller]?.sponsorChanged ?? Timestamp(0)
-        let own: Invoice? = last.flatMap { $0.document.header.time > since ? $0 : nil }
+        let own: Invoice? = model.isLastInvoiceOutdated ? nil : last
         form.defaults = [
             .invoiceNumber: last.map { Self.number(after: $0.number) }
                 ?? "\(CivilDay(model.now).year)-001",

@@ -35,6 +35,8 @@ struct SaleModel: Sendable {
     /// The name of the reviewer who checked the seller's papers.
     var checkedBy: String?
     var lastInvoice: Invoice?
+    /// Whether that invoice may have the address and bank of a former sponsor or delegate.
+    var isLastInvoiceOutdated: Bool = false
     var owesClients: Bool = false
     /// The delivered D-RECs, while the buyer has yet to redeem them.
     var redeemable: [DRECRange] = []
@@ -223,11 +225,26 @@ struct SalesPage: VisitorPage {
         if model.draft != nil || model.allocation != nil || deal.stage == .agreed {
             model.lastInvoice = try await business.recentInvoices(of: deal.seller).first
         }
+        if let last = model.lastInvoice?.document.header {
+            model.isLastInvoiceOutdated = try await hasChangedAccess(
+                model.parties[deal.seller], since: last)
+        }
         // The buyer could not mark the sale as paid during an outage.
         if let sale = deal.sale, sale.status.isOpen, sale.sellerBoundUntil < model.now {
             model.isAfterOutage = try await store.hadOutage(
                 since: model.now.rawValue - Timestamp.secondsPerDay)
         }
         return model
+    }
+
+    /// Whether the seller has changed its sponsor or a delegate's access since a document.
+    private func hasChangedAccess(_ seller: V1.Account?, since document: V1.DocumentHeader)
+        async throws -> Bool
+    {
+        if let changed = seller?.sponsorChanged, changed >= document.time { return true }
+        let delegations: [V1.Delegation] = try await client.all(.delegations(of: document.author))
+        let changes: [LogIndex] =
+            delegations.map(\.validFromEntry) + delegations.compactMap(\.validUntilEntry)
+        return changes.contains { $0 > document.entry }
     }
 }
