@@ -73,6 +73,7 @@ struct ResponseTests {
             AnyResource(list: .doubleClaims),
             AnyResource(list: .verifications()),
             AnyResource(list: .attestors),
+            AnyResource(list: .paidSales(of: account)),
             AnyResource(list: .offers()),
             AnyResource(
                 list: .certificates(registry: "x", block: "x", numbers: 1...2, awaiting: account)),

@@ -102,6 +102,28 @@ struct RecallTests {
         #expect(try [ledger.owed(for: first), ledger.owed(for: second)] == [36, 24])
     }
 
+    @Test(
+        "A recall takes over what it skipped once the other one has ended", arguments: [true, false]
+    )
+    mutating func takingOver(isDismissed: Bool) throws {
+        let first = try ledger.recall([serials(5, 40)])
+        let second = try ledger.recall([serials(1, 8), serials(30, 70)])
+        try ledger.expect(.alreadySo, Sample.recall(.confirm, second), by: .auditor)
+        try ledger.perform(Sample.recall(.appeal, first), by: .developer)
+        if isDismissed {
+            try ledger.perform(Sample.recall(.dismiss, first), by: .initiative)
+        } else {
+            try ledger.advance(61 * secondsPerDay)
+        }
+        try ledger.expect(nil, Sample.trade([serials(30, 30)], to: 4), by: .buyer)
+        try ledger.perform(Sample.recall(.confirm, second), by: .auditor)
+        // The buyer holds 1 to 8 and 30 to 60.
+        #expect(try ledger.owed(for: second) == 39)
+        try ledger.expect(.frozen, Sample.trade([serials(30, 30)], to: 4), by: .buyer)
+        try ledger.expect(nil, Sample.trade([serials(20, 20)], to: 4), by: .buyer)
+        try ledger.expect(.alreadySo, Sample.recall(.confirm, second), by: .auditor)
+    }
+
     @Test("A recall of one lot more than a transaction marks can be finished once it is final")
     mutating func manyLots() throws {
         try ledger.approve(3...3)

@@ -18,8 +18,9 @@ extension TestMember {
     /// The roof gives 40 kWh on each of four days. The buyer gets the first 60 kWh and redeems 10,
     /// and the auditor then proposes to recall the first two days.
     ///
+    /// - Parameter option: another end of the recall's period; empty for none.
     /// - Returns: the recall's number.
-    fileprivate func openRecall() async throws -> Int {
+    fileprivate func openRecall(until option: String? = nil) async throws -> Int {
         try await drec(
             "account register --kind auditor --name second --country KEN --new-key @A7.key",
             as: .initiative)
@@ -30,7 +31,8 @@ extension TestMember {
         try await drec("redeem DREC101-2027-1..10 \(TestMember.use)", as: .buyer)
         try await runUntilIdle()
         for _ in 0..<2 {
-            try await drec("recall open D1 --until \(ago(2)) --note Invented", as: .auditor)
+            let period = option ?? "--until \(ago(2))"
+            try await drec("recall open D1 \(period) --note Invented", as: .auditor)
         }
         let numbers = try await numbers("entry", in: "/v1/recalls")
         try #require(numbers.count == 1)
@@ -98,6 +100,44 @@ extension RoutineTests {
             try await member.drec("transfer DREC101-2027-11..60 --to A5 --yes", as: .buyer)
             try await member.drec("transfer DREC101-2027-61..160 --to A5 --yes", as: .owner)
             #expect(try await member.balance(of: .aggregator) == 150)
+        }
+    }
+
+    @Test func `a confirmation counts paid sales, and reports energy issued since`() async throws {
+        try await TestMember.run { member in
+            let recall = try await member.openRecall(until: "")
+            try await member.run(at: member.ago(-8).noon)
+            try member.write(
+                "device,start,end,wh\nroof,\(member.ago(2)),\(member.ago(1)),33000\n",
+                to: "later.csv")
+            try await member.drec("readings submit @later.csv", as: .owner)
+            let page = try await member.number(
+                "page publish --name Roof --devices D1 --price 9 --currency EUR --consent yes",
+                as: .owner)
+            let sale = try await member.number(
+                "sale request --page \(page) --billing Acme --kilowatt-hours 15", as: .buyer)
+            try await member.drec(
+                "sale accept \(sale) --invoice-number N-1 --address Kisumu --bank KCB", as: .owner)
+            try await member.drec("sale paid \(sale)", as: .buyer)
+            let told = try await member.asSecondAuditor("recall confirm \(recall) --yes")
+            #expect(try await member.recalls("owedKilowattHours") == ["75"])
+            // The preview and the result each state both amounts.
+            #expect(told.ranges(of: " 75 kWh").count == 2 && told.ranges(of: "33 kWh").count == 2)
+        }
+    }
+
+    @Test func `a recall returns to the queue when an overlapping one ends`() async throws {
+        try await TestMember.run { member in
+            let first = try await member.openRecall()
+            try await member.asSecondAuditor("recall open D1 --until \(member.ago(2)) --note Same")
+            let second = try #require(try await member.numbers("entry", in: "/v1/recalls").max())
+            try await member.asSecondAuditor("recall confirm \(first) --yes")
+            try await member.drec("recall confirm \(second) --yes", as: .auditor)
+            #expect(try await member.recalls("owedKilowattHours") == ["0", "60"])
+            try await member.drec("recall dismiss \(first) --note Agreed", as: .initiative)
+            #expect(try await member.drec("review queue", as: .auditor).contains("\(second)"))
+            try await member.drec("recall confirm \(second) --yes", as: .auditor)
+            #expect(try await member.recalls("owedKilowattHours") == ["60", "0"])
         }
     }
 }

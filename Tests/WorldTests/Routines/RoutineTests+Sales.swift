@@ -53,7 +53,7 @@ private struct TestSale {
 }
 
 extension TestMember {
-    fileprivate func number(_ line: String, as account: TestAccount) async throws -> Int {
+    func number(_ line: String, as account: TestAccount) async throws -> Int {
         let output = try await drec(line, as: account)
         return try #require(output.firstMatch(of: /\(number (\d+)\)/).flatMap { Int($0.1) })
     }

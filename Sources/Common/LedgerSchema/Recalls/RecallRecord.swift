@@ -12,11 +12,14 @@ package struct RecallRecord: Sendable {
     package private(set) var restrictsUntil: Timestamp?
     /// Whether it is open or in force, although one of its reviewers is banned.
     package private(set) var hasBannedReviewer: Bool = false
+    /// Whether all its D-RECs are marked, by it or by another recall.
+    package private(set) var isComplete: Bool
 
     package init(entry: LogIndex, value: ProtoRecallValue, at time: Timestamp) {
         self.entry = entry
         self.value = value
         status = value.status(at: time.rawValue)
+        isComplete = value.isWhollyMarked
     }
 
     package var owed: UInt64 { status.isInForce ? value.owed : 0 }
@@ -44,7 +47,7 @@ extension RecallRecord: NumberedItem {
         Field("opener", "Opened by", .account) { $0.value.opener }
         Field("opened", "Opened", .time) { $0.value.opened }
         Field("confirmer", "Confirmed by", .accountOrNone) { $0.value.confirmer }
-        Field("complete", "Applied to all its certificates", .flag) { $0.value.isWhollyMarked }
+        Field("complete", "Applied to all its certificates", .flag) { $0.isComplete }
         Field("appellant", "Appealed by", .accountOrNone) { $0.value.appellant }
         Field("deadline", "Deadline", .timeOrNone, about: "To confirm, appeal or decide.") {
             $0.deadline?.rawValue ?? 0
@@ -86,6 +89,9 @@ extension RecallRecord: NumberedItem {
             end > records.time.rawValue
         {
             record.restrictsUntil = Timestamp(end)
+        }
+        if try records.state.firstUnmarked(in: value, at: records.time) != nil {
+            record.isComplete = false
         }
         record.hasBannedReviewer =
             try record.isLive

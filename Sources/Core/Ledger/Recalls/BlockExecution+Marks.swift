@@ -11,9 +11,7 @@ struct RecallMark: Equatable {
 extension BlockExecution {
     /// Nil also if the mark is void. The next movement of its lot drops such a mark.
     func mark(of lot: ProtoLotValue) throws -> RecallMark? {
-        guard lot.recall > 0, let recall = try state.recall(LogIndex(lot.recall)),
-            lot.replacedBy > 0 || recall.status(at: context.time.rawValue).isInForce
-        else { return nil }
+        guard try state.isMarked(lot, at: context.time) else { return nil }
         return RecallMark(recall: lot.recall, replacedBy: lot.replacedBy)
     }
 

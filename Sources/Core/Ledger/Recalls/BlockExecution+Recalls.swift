@@ -123,6 +123,10 @@ extension BlockExecution {
         try requireRecaller(id, of: producer)
         let isFinal: Bool = value.status(at: context.time.rawValue) == .final
         if !hasRules10 || !isFinal { try require(value, isIn: [.open, .confirmed, .appealed]) }
+        if let unmarked = try state.firstUnmarked(in: value, at: context.time) {
+            value.nextRange = .init(unmarked.range)
+            value.nextSerial = unmarked.serial
+        }
         guard !value.isWhollyMarked else { throw Refusal(.alreadySo, "recall") }
         if value.confirmer == 0 {
             let opener: AccountID = AccountID(value.opener)

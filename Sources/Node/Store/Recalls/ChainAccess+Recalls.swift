@@ -43,8 +43,7 @@ extension ChainAccess {
     package func scope(ofRecall entry: LogIndex, at time: Timestamp) throws -> RecallScope? {
         guard let recall: RecallRecord = try item(entry.rawValue, at: time) else { return nil }
         let marks: RecallReader = RecallReader(self, at: time)
-        let isPending: Bool =
-            !recall.value.isWhollyMarked && recall.isLive
+        let isPending: Bool = !recall.isComplete && recall.isLive
         return try scope(of: recall.ranges) { lot in
             try marks.isRecalled(lot) ? lot.recall == entry : isPending
         }
@@ -154,7 +153,7 @@ extension ChainAccess {
     {
         let hasRules10: Bool = try parameters(at: time)?.rules ?? 0 >= 10
         return try recall.status.awaits(
-            id, isWhollyMarked: recall.value.isWhollyMarked, finishesFinal: hasRules10,
+            id, isWhollyMarked: recall.isComplete, finishesFinal: hasRules10,
             opener: AccountID(recall.value.opener),
             producer: AccountID(recall.value.terms.producer)
         ) { other in

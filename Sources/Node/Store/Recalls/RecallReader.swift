@@ -148,7 +148,7 @@ final class RecallReader {
             recalls.allSatisfy { recall in
                 let ended: UInt64 =
                     recall.value.upheld > 0 ? recall.value.upheld : recall.value.deadline
-                return recall.status == .final && recall.value.isWhollyMarked
+                return recall.status == .final && recall.isComplete
                     && suspension.time <= ended
             }
         }.values.map { $0[0].value.terms }

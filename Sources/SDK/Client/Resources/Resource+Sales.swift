@@ -45,6 +45,13 @@ extension ListResource<V1.DocumentHeader> {
     }
 }
 
+extension ListResource<V1.Sale> {
+    /// Those that are marked as paid and not delivered yet.
+    package static func paidSales(of seller: AccountID) -> Self {
+        Self(SaleRecord.list, [.saleSeller: seller, .saleStatus: ProtoSaleStatus.paid])
+    }
+}
+
 extension ListResource<V1.Thread> {
     /// For 1 to 200 numbers of documents or sales.
     package static func threads(_ numbers: [LogIndex]) -> Self {

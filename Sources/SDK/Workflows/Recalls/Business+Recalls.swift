@@ -51,22 +51,59 @@ extension Business {
                     plural: "{amount} kWh of {count} other holders", count: others.count,
                     ["amount": others.reduce(0) { $0 + $1.kilowattHours }]))
         }
-        let owed: UInt64 = holders.filter { $0.account != recall.first.producer }
-            .reduce(0) { $0 + $1.kilowattHours }
-        let effect: Phrase = Phrase(
-            """
-            This recalls {shares}. The producer will owe {owed} kWh. Only the initiative can \
-            undo it.
-            """, ["shares": PhraseValue.list(shares.map(\.phraseValue)), "owed": owed])
+        var sentences: [Phrase] = [
+            shares.isEmpty
+                ? Phrase("Another recall has frozen all of these certificates already.")
+                : Phrase(
+                    """
+                    This recalls {shares}. The producer will owe {owed} kWh. Only the initiative \
+                    can undo it.
+                    """,
+                    [
+                        "shares": PhraseValue.list(shares.map(\.phraseValue)),
+                        "owed": try await debt(to: holders, of: recall.first.producer),
+                    ])
+        ]
+        sentences += try await warningAboutLaterEnergy(in: recall)
         let reasons: V1.DocumentHeader = try await header(recall.first.document)
-        guard !([reasons.author] + reasons.readers).contains(account) else { return effect }
-        let warning: Phrase = Phrase(
-            """
-            The reasons were not sent to you. Confirm only if you have checked the devices \
-            yourself.
-            """
-        )
-        return Phrase(sentences: [effect, warning])
+        if !([reasons.author] + reasons.readers).contains(account) {
+            sentences.append(
+                Phrase(
+                    """
+                    The reasons were not sent to you. Confirm only if you have checked the \
+                    devices yourself.
+                    """))
+        }
+        return Phrase(sentences: sentences)
+    }
+
+    /// The producer owes what others hold, and what they have paid for in its escrow.
+    private func debt(to holders: [V1.RecallHolder], of producer: AccountID) async throws -> UInt64
+    {
+        let held: UInt64 = holders.filter { $0.account != producer }
+            .reduce(0) { $0 + $1.kilowattHours }
+        guard let own = holders.first(where: { $0.account == producer }),
+            try await client.hasRules10()
+        else { return held }
+        let paid: [DRECRange] = try await client.all(.paidSales(of: producer)).flatMap(\.ranges)
+        return held + own.ranges.merged.intersecting(paid.merged).kilowattHours
+    }
+
+    /// The pause of an open recall ends after seven days, and its list of D-RECs cannot grow.
+    private func warningAboutLaterEnergy(in recall: RecallCase) async throws -> [Phrase] {
+        guard recall.pending.status == .open else { return [] }
+        var readings: FalseReadings = recall.readings
+        let named: UInt64 = try await client.get(.recallPlan(readings)).ranges.kilowattHours
+        readings.document = nil
+        let all: UInt64 = try await client.get(.recallPlan(readings)).ranges.kilowattHours
+        guard all > named else { return [] }
+        return [
+            Phrase(
+                """
+                {amount} kWh from these devices and days were issued after the opening, and are \
+                not in this recall. Open another one for them.
+                """, ["amount": all - named])
+        ]
     }
 
     /// The second reviewer's own node computes the D-RECs again, instead of trusting the first.
@@ -104,6 +141,7 @@ extension Business {
             throw InvalidRequest([.confirmed: try await consequences(ofConfirming: recall)])
         }
         try await requireConfirmable(recall)
+        let warnings: [Phrase] = try await warningAboutLaterEnergy(in: recall)
         try await explain(note, about: recall)
         for one in recall.unconfirmed {
             repeat {
@@ -111,14 +149,12 @@ extension Business {
             } while try await !client.get(.recall(one.entry)).complete
         }
         let owed: UInt64 = try await recallCase(&input).owed
-        return Outcome(
-            number: recall.number,
-            message: Phrase(
-                """
-                The recall is confirmed, and its certificates are recalled. The producer owes \
-                {owed} kWh.
-                """,
-                ["owed": owed]))
+        let confirmed = Phrase(
+            """
+            The recall is confirmed, and its certificates are recalled. The producer owes \
+            {owed} kWh.
+            """, ["owed": owed])
+        return Outcome(number: recall.number, message: Phrase(sentences: [confirmed] + warnings))
     }
 
     /// Replies in the recall's case, or in a new case if this account cannot write there.

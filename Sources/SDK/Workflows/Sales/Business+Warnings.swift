@@ -60,8 +60,15 @@ extension Business {
                     "The sale is paid, so the seller must deliver it and then replace these.")
                 return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])])
             }
-            let advice: Phrase = Phrase(
+            var advice = Phrase(
                 "The sale cannot be delivered now. The buyer should not pay, and may cancel it.")
+            if sale.status == .paid {
+                advice = Phrase(
+                    """
+                    The sale is paid, but cannot be delivered now. The buyer may cancel it, and \
+                    ask the seller for other certificates or a refund.
+                    """)
+            }
             return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])], stopsSale: true)
         }
         if let open = recalls.first {
