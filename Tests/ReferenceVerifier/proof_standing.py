@@ -135,19 +135,29 @@ class Standing:
             "refills": [{"range": span("DREC", *place), "kind": kind, "entry": index}
                         for place, kind, index in self.refills()],
             "warnings": list(self.warnings()),
-            "limits": list(self.limits()) if parts else []}
+            "limits": list(self.limits())}
 
     def fault(self):
         """The sentence that must follow the verdict if energy is withdrawn, frozen or doubted."""
         counts = collections.Counter()
-        for place, verdict, *_ in self.parts():
-            counts[verdict] += place[3] - place[2] + 1
-        worst = next(filter(counts.get, FAULTS), None)
-        if worst is None:
+        for place, verdict, _, notes in self.parts():
+            is_recalled = verdict == "frozen" and {"recalled", "recallOpen"} & set(notes)
+            counts["recalled" if is_recalled else verdict] += place[3] - place[2] + 1
+        kinds = list(filter(counts.get, ["withdrawn", "recalled", "frozen", "doubted"]))
+        if not kinds:
             return ""
-        return f" But {counts[worst]} of {counts.total()} kWh {'is' if counts[worst] == 1 else 'are'} {worst}."
+        if len(kinds) > 1:
+            *others, last = (f"{counts[kind]} kWh {kind}" for kind in kinds)
+            return f" But its {counts.total()} kWh include {', '.join(others)} and {last}."
+        count = counts[kinds[0]]
+        verdict = "frozen" if kinds == ["recalled"] else kinds[0]
+        return f" But {count} of {counts.total()} kWh {'is' if count == 1 else 'are'} {verdict}."
 
     def limits(self):
+        if self.kind in ("device", "devices"):
+            yield "A proof of a device omits its reviews and suspensions, and those of its owner."
+        if not self.ranges:
+            return
         for (project, vintage), total in self.unlocated.items():
             yield (f"{total} Wh of DREC{project}-{vintage} are frozen, and this file does not show where. "
                    "So it counts these D-RECs as doubted; the node and smaller proofs can tell.")

@@ -29,11 +29,16 @@ extension ProofStatement {
 
     /// A sentence for each thing that a reader might wrongly take as proved.
     package var limits: [String] {
-        guard subject.hasEnergy else { return [] }
-        return depthLimits + [
-            "A proof of D-RECs omits reviews and suspensions of accounts and devices.",
-            "A proof cannot show that no other range has the same energy.",
-        ]
+        switch subject {
+        case .account, .claims: []
+        case .device, .devices:
+            ["A proof of a device omits its reviews and suspensions, and those of its owner."]
+        case .drecs, .redemption, .energy:
+            depthLimits + [
+                "A proof of D-RECs omits reviews and suspensions of accounts and devices.",
+                "A proof cannot show that no other range has the same energy.",
+            ]
+        }
     }
 
     private var depthLimits: [String] {

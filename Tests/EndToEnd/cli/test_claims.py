@@ -12,7 +12,7 @@ import pytest
 import verify_report
 from harness import processes
 from harness.claims import COLUMNS, WHOLE_DAY, ClaimNetwork, hours, nairobi, serials
-from harness.running_network import REFUSED
+from harness.running_network import FAILED, REFUSED
 from harness.settings import DREC
 
 EXAMPLE = ("Nairobi,KEN,2026-06-01T00:00:00Z,2026-06-01T06:00:00Z,0\n"
@@ -105,6 +105,8 @@ class ClaimTests(ClaimNetwork):
         result = processes.run([*script, other])
         self.assertEqual((result.returncode, "another network" in result.stdout), (1, True))
         self.assertHas(self.json("verify", *script[3:], other, code=REFUSED), failedStep="proofs")
+        for directory in self.directory, self.directory + "/":
+            self.drec("verify", directory, "--genesis", other, code=FAILED, says=self.directory + ".zip")
 
     def test_an_earlier_redemption_counts_with_its_eligible_part_and_is_marked_as_unbound(self):
         self.redeem_by_hand(f"{self.example()}-1..12")

@@ -127,8 +127,9 @@ class ProofFileTests(ProofNetwork):
         path = self.path("statement.html")
         with open(path, "wb") as file:
             file.write(page)
-        self.drec("verify", path, "--genesis", self.genesis,
-                  says=("Redeemed for A school – Nairobi", "The proof holds.", "was not checked"))
+        own = self.drec("verify", path, "--genesis", self.genesis,
+                        says=("Redeemed for A school – Nairobi", "was not checked"))
+        self.assertEqual(own.stdout.splitlines()[-1], "The proof holds.")
         result = subprocess.run(
             [sys.executable, "-B", verify_proofs.__file__, path, "--genesis", self.genesis],
             capture_output=True, text=True, timeout=PATIENCE)

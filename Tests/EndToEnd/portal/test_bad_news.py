@@ -172,7 +172,43 @@ class BadNewsTests(PortalWalk):
         self.assertEqual(self.get(f"/v1/recalls/{recall}")["replacedKilowattHours"], 1_300)
         proof = self.network.get(f"/v1/drecs/{self.sold.replace('..1000', '..3000')}/proof")[1].decode()
         self.assertEqual(json.loads(proof)["mediaType"], "application/vnd.drec.proof.v9+json")
-        self.assertEqual(self.today(self.write("late.json", proof))["recalledKilowattHours"], 1_500)
+        self.assertHas(self.today(self.write("late.json", proof)), standing="faulty", recalledKilowattHours=1_500)
+
+    def test_a_proof_is_compared_with_today(self):
+        self.sell()
+        series = self.sold.removesuffix("1..1000")
+        genesis = ("--genesis", self.path("net/genesis.json"))
+        online = ("--online", f"http://127.0.0.1:{self.network.public}")
+
+        def fetch(path):
+            return self.write("late.json", self.network.get(f"{path}/proof")[1].decode())
+
+        def assert_today(file, standing, *figures):
+            lines = self.drec("verify", file, *genesis, *online).stdout.splitlines()
+            self.assertEqual(self.today(file)["standing"], standing)
+            page.goto(f"http://127.0.0.1:{self.network.public}/verify")
+            page.set_input_files("#proof", file)
+            self.assertEqual(page.get_attribute("#today > div", "data-standing"), standing)
+            for headline in lines[0].partition(".")[0], page.inner_text("#today h2"):
+                self.assertEqual(list(map(int, re.findall(r"\d+", headline.replace(",", "")))), list(figures))
+
+        _, (_, page) = self.small_and_large()
+        self.drec("transfer", f"{series}1..10", "--to", self.producer, *self.buys)
+        assert_today(self.proof, "outOfDate", 1_000, 10)
+        use = ("--year", str(START.year), "--beneficiary", "Acme", "--location", "KEN", "--purpose", "Shop")
+        self.drec("redeem", f"{series}11..30", *use, "--yes", *self.buys)
+        self.drec("write-off", f"{series}31..60", "--reason", "voluntary", "--yes", *self.buys)
+        assert_today(self.proof, "outOfDate", 1_000, 20, 30, 10)
+        self.assertHas(self.today(self.proof), transferredSinceKilowattHours=10, redeemedSinceKilowattHours=20,
+                       writtenOffSinceKilowattHours=30)
+        assert_today(fetch(f"/v1/drecs/{self.sold}"), "valid", 1_000)
+
+        self.drec("recall", "confirm", self.open_recall(), "--yes", *self.confirmer)
+        self.drec("device", "suspend", self.real, "--reason", "falseData", "--note", "Odd", *self.initiative)
+        assert_today(fetch(f"/v1/drecs/{series}1..1700"), "faulty", 1_700, 1_500, 200)
+        for path, limits in (f"/v1/devices/{self.real}", 1), (f"/v1/accounts/{self.holder}", 0):
+            result = self.drec("verify", fetch(path), *genesis, *online, "--json", says="no node was asked")
+            self.assertEqual(len(json.loads(result.stdout)["statement"]["limits"]), limits)
 
     def redeem_and_download(self, page, name):
         page.click("main button:has-text('Redeem 1,000 kWh')")

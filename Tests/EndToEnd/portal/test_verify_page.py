@@ -5,6 +5,7 @@ DREC_SCREENSHOTS names a folder for pictures of the page.
 
 import base64
 import calendar
+import collections
 import datetime
 import json
 import os
@@ -410,11 +411,15 @@ class VerificationPageTests(RunningNetwork):
             headline, tone = self.page.inner_text("#state h2"), self.page.get_attribute("#state", "class")
             if statement["standing"] in ("withdrawn", "frozen", "doubted"):
                 is_unlocated = (statement["depth"], statement["standing"]) == ("totals", "doubted")
-                is_recalled = statement["standing"] == "frozen" and all(
-                    {"recalled", "recallOpen"} & set(part["notes"])
-                    for part in statement["standingParts"] if part["standing"] == "frozen")
-                fault = "frozen" if is_unlocated else "recalled" if is_recalled else statement["standing"]
+                amounts = collections.Counter()
+                for part in statement["standingParts"]:
+                    is_recalled = part["standing"] == "frozen" and {"recalled", "recallOpen"} & set(part["notes"])
+                    amounts["recalled" if is_recalled else part["standing"]] += part["kilowattHours"]
+                kinds = list(filter(amounts.get, ("withdrawn", "recalled", "frozen", "doubted")))
+                fault = "frozen" if is_unlocated else kinds[-1]
                 self.assertEqual((tone, headline.split()[-1]), ("state-faulty", fault), path)
+                for kind in kinds if len(kinds) > 1 else ():
+                    self.assertIn(f" {amounts[kind]:,} kWh {kind}", headline, path)
                 self.assertEqual(self.page.locator("#state .badge.good").count(), 0, path)
             else:
                 hides_attestors = statement["depth"] == "holdings" and statement["projects"][0]["attested"]

@@ -27,7 +27,12 @@ extension ProofStatement {
             let state: String = claim.successor.map { "was replaced by \($0.hex)" } ?? "is current"
             Output.line("Claim \(claim.id.hex) of \(claim.account) \(state)")
         }
-        guard !ranges.isEmpty else { return }
+        if !ranges.isEmpty { tellEnergy() }
+        for limit in limits { Output.line(limit) }
+        if !limits.isEmpty { Output.line("") }
+    }
+
+    private func tellEnergy() {
         let names = ranges.map(\.description).joined(separator: ", ")
         Output.line("\(names), \(kilowattHours) kWh")
         for project in projects { Output.line("\(project.id) is in \(project.country)") }
@@ -58,8 +63,6 @@ extension ProofStatement {
                 "\nRedeemed for \(redemption.beneficiary) (\(redemption.location)), "
                     + "\(redemption.purpose), \(redemption.start) to \(redemption.end)")
         }
-        Output.line("")
-        for limit in limits { Output.line(limit) }
         Output.line("")
     }
 

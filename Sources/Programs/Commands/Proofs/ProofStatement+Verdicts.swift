@@ -1,3 +1,5 @@
+import LedgerSchema
+import Localization
 import Primitives
 import Verifier
 
@@ -6,9 +8,27 @@ extension ProofStatement {
     /// The sentence that must follow "The proof holds." if energy is withdrawn, frozen or doubted.
     var fault: String? {
         guard let worst, worst.verdict.isFault else { return nil }
+        let kinds: [PhraseValue] = faultKinds
+        guard kinds.count == 1 else {
+            let list: Phrase = .init(value: .list(kinds))
+            return " But its \(kilowattHours) kWh include \(list)."
+        }
         let verb = worst.kilowattHours == 1 ? "is" : "are"
         return
             " But \(worst.kilowattHours) of \(kilowattHours) kWh \(verb) \(worst.verdict.rawValue)."
+    }
+
+    /// Each kind of fault that some energy has, with its amount.
+    private var faultKinds: [PhraseValue] {
+        var amounts: [String: UInt64] = [:]
+        for part in standing.flatMap(\.parts) {
+            let isRecalled: Bool = part.verdict == .frozen && part.isRecalled
+            let kind: String = isRecalled ? "recalled" : part.verdict.rawValue
+            amounts[kind, default: 0] &+= part.range.count
+        }
+        return ["withdrawn", "recalled", "frozen", "doubted"].compactMap { kind in
+            amounts[kind].map { .text("\($0) kWh \(kind)") }
+        }
     }
 
     func tellStanding() {

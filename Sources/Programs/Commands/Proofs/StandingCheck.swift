@@ -4,6 +4,7 @@ import Ledger
 import LedgerSchema
 import Localization
 import Primitives
+import Verifier
 import Workflows
 
 /// Today's standing of a verified file, for `drec verify`. Without a node it is unknown.
@@ -11,13 +12,23 @@ struct StandingCheck {
     private var standing: TodaysStanding?
     private var recalls: [LogIndex] = []
 
-    init(_ ranges: [DRECRange], at url: String?, genesis: [UInt8]) async throws {
-        guard let client = try await Self.client(url, genesis) else { return }
+    /// Nil unless the proof holds and has energy.
+    init?(_ report: ProofReport, at url: String?, genesis: [UInt8]) async throws {
+        guard report.holds, let statement = report.statement else { return nil }
+        let ranges: [DRECRange] = statement.ranges
+        guard !ranges.isEmpty else {
+            if url != nil {
+                Output.note("--online: this file has no energy, so no node was asked about today.")
+            }
+            return nil
+        }
+        let height: UInt64 = report.current?.height ?? 0
+        guard let client = try await Self.client(url, genesis, reaching: height) else { return }
         let parts: [Standing.Part] = try await client.standing(of: ranges)
         guard parts.kilowattHours == ranges.kilowattHours else {
             throw ClientFailure.failed("--online: this node does not have all of these D-RECs yet")
         }
-        standing = TodaysStanding(parts)
+        standing = TodaysStanding(statement, parts, lots: try await client.lots(in: ranges))
         recalls = try await client.recalls(of: parts).map(\.entry)
     }
 
@@ -34,14 +45,17 @@ struct StandingCheck {
         recalls = try await client.recalls(of: redemptions.flatMap(\.parts)).map(\.entry)
     }
 
-    private static func client(_ url: String?, _ genesis: [UInt8]) async throws -> NodeClient? {
+    /// - Parameter height: the file's block. An earlier state would look like a later change.
+    private static func client(_ url: String?, _ genesis: [UInt8], reaching height: UInt64 = 0)
+        async throws -> NodeClient?
+    {
         guard let url else { return nil }
         let client: NodeClient = Output.client(publicURL: url, memberURL: "")
         let status: V1.Status = try await client.get(.status)
         guard try status.network.hash == GenesisDocument(parsing: genesis).hash else {
             throw ClientFailure.failed("--online: this node belongs to another network")
         }
-        guard status.ready else {
+        guard status.ready, status.height.rawValue >= height else {
             throw ClientFailure.failed("--online: this node may be behind; ask another")
         }
         return client
@@ -50,7 +64,8 @@ struct StandingCheck {
     func tell() {
         guard let standing else {
             return Output.note(
-                "Offline, later recalls and suspensions are unknown: --online URL asks a node.")
+                "Offline, later redemptions, transfers, recalls and suspensions are unknown: "
+                    + "--online URL asks a node.")
         }
         let numbers: String = recalls.map { " See recall \($0.rawValue)." }.joined()
         Output.line("\(standing.sentence).\(numbers) This is the node's word, not a proof.\n")
@@ -68,6 +83,9 @@ struct StandingCheck {
             "kilowattHours": .unsigned(standing.total),
             "recalledKilowattHours": .unsigned(standing.recalled),
             "faultyKilowattHours": .unsigned(standing.faulty),
+            "redeemedSinceKilowattHours": .unsigned(standing.redeemed),
+            "writtenOffSinceKilowattHours": .unsigned(standing.writtenOff),
+            "transferredSinceKilowattHours": .unsigned(standing.transferred),
             "restated": .boolean(standing.isRestated),
             "recalls": .array(recalls.map { .unsigned($0.rawValue) }),
         ]

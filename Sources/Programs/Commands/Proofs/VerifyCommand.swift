@@ -1,5 +1,7 @@
 import ArgumentParser
+import Claims
 import Client
+import Foundation
 import Primitives
 import Verifier
 import Workflows
@@ -58,10 +60,7 @@ struct VerifyCommand: AsyncParsableCommand {
             return try verifyArchive(
                 genesis: KeyFile.readFile(genesis, limit: FoundingDocument.byteLimit), demands)
         }
-        guard FileStatus(path: file + "/manifest.json") == nil else {
-            throw ClientFailure.failed(
-                "name the archive's directory, which has log and tables in it")
-        }
+        try refuseOtherDirectory()
         // What is too large is no proof file, which is a verdict: a byte more than there may be
         // tells it.
         let bytes = try KeyFile.readStart(of: file, count: ProofFile.byteLimit + 1)
@@ -87,10 +86,7 @@ struct VerifyCommand: AsyncParsableCommand {
             return
         }
         let report = ProofCheck.report(on: bytes, genesis: founding, demands: demands)
-        var today: StandingCheck?
-        if report.holds, let ranges = report.statement?.ranges, !ranges.isEmpty {
-            today = try await StandingCheck(ranges, at: online, genesis: founding)
-        }
+        let today: StandingCheck? = try await .init(report, at: online, genesis: founding)
         if json {
             Output.json(today?.added(to: report.json) ?? report.json)
         } else {
@@ -99,6 +95,19 @@ struct VerifyCommand: AsyncParsableCommand {
             today?.repeatWarning()
         }
         guard report.holds else { throw ExitCode(1) }
+    }
+
+    /// Points from a directory that is easily taken for an archive or a report to the right path.
+    private func refuseOtherDirectory() throws {
+        guard FileStatus(path: file + "/manifest.json") == nil else {
+            throw ClientFailure.failed(
+                "name the archive's directory, which has log and tables in it")
+        }
+        guard FileStatus(path: file + "/" + ReportFiles.claim) == nil else {
+            let path: String = URL(fileURLWithPath: file).standardizedFileURL.path + ".zip"
+            throw ClientFailure.failed(
+                "this is a claim's directory: name \(path), which drec claim report makes")
+        }
     }
 }
 

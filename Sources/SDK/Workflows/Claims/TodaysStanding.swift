@@ -3,6 +3,7 @@ package import Client
 import LedgerSchema
 package import Localization
 package import Primitives
+package import Verifier
 
 /// A node's answer to whether the energy of a proof or a report is good now, which no file can
 /// show.
@@ -10,6 +11,8 @@ package struct TodaysStanding: Sendable {
     /// The raw values are published in JSON.
     package enum Verdict: String, Sendable {
         case valid, doubted, outOfDate
+        /// Recalled, frozen or withdrawn, as the file itself shows.
+        case faulty
     }
 
     /// All of these are kWh that the file counts.
@@ -20,19 +23,48 @@ package struct TodaysStanding: Sendable {
     package let doubted: UInt64
     /// Named by a recall that no second reviewer has confirmed.
     package let questioned: UInt64
+    /// These three count what happened after a proof was made.
+    package private(set) var redeemed: UInt64 = 0
+    package private(set) var writtenOff: UInt64 = 0
+    package private(set) var transferred: UInt64 = 0
     /// Whether a newer report has taken its place.
     package private(set) var isRestated: Bool = false
+    /// Whether some energy is recalled, frozen or withdrawn, and the file does not show that.
+    private var hasNewFault: Bool
 
     /// - Parameter leftOut: the D-RECs that the file does not count, merged.
-    package init(_ parts: [Standing.Part], leftOut: [DRECRange] = []) {
+    private init(_ parts: [Standing.Part], leftOut: [DRECRange]) {
         func counted(where test: (Standing.Part) -> Bool) -> UInt64 {
             parts.filter(test).map(\.range).merged.subtracting(leftOut).kilowattHours
         }
         total = counted { _ in true }
         recalled = counted(where: \.isRecalled)
-        void = counted { $0.verdict.isFault && !$0.isRecalled && $0.verdict != .doubted }
+        void = counted(where: \.isVoid)
         doubted = counted { $0.verdict == .doubted && !$0.isRecalled }
         questioned = counted { !$0.verdict.isFault && $0.notes.contains(.recallProposed) }
+        hasNewFault = recalled + void > 0
+    }
+
+    /// Compares a proof with today's parts and lots of its D-RECs.
+    package init(
+        _ statement: ProofStatement, _ parts: [Standing.Part],
+        lots: [(part: DRECRange, lot: V1.HeldLot)]
+    ) {
+        self.init(parts, leftOut: [])
+        let shown: [Standing.Part] = statement.standing.flatMap(\.parts)
+        func added(where test: (Standing.Part) -> Bool) -> UInt64 {
+            let known: [DRECRange] = shown.filter(test).map(\.range).merged
+            return parts.filter(test).map(\.range).merged.subtracting(known).kilowattHours
+        }
+        hasNewFault = added(where: \.isRecalled) + added(where: \.isVoid) > 0
+        redeemed = added { $0.use == .redeemed }
+        writtenOff = added { $0.use == .retired && $0.verdict != .withdrawn }
+        let held: [AccountID: [ProofStatement.Holding]] = .init(
+            grouping: statement.holdings, by: \.owner)
+        for (owner, owned) in Dictionary(grouping: lots, by: \.lot.owner) {
+            let earlier: [DRECRange] = held[owner, default: []].map(\.range).merged
+            transferred += owned.map(\.part).merged.subtracting(earlier).kilowattHours
+        }
     }
 
     package init(_ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange]) {
@@ -45,27 +77,62 @@ package struct TodaysStanding: Sendable {
     package var faulty: UInt64 { recalled + void + doubted }
 
     package var verdict: Verdict {
-        if isRestated || recalled + void > 0 { return .outOfDate }
+        if isRestated || hasNewFault || redeemed + writtenOff + transferred > 0 {
+            return .outOfDate
+        }
+        if recalled + void > 0 { return .faulty }
         return doubted + questioned > 0 ? .doubted : .valid
     }
 
     package var sentence: Phrase {
-        if recalled > 0 {
+        switch verdict {
+        case .valid: Phrase("Valid today: all {total} kWh", ["total": total])
+        case .doubted:
+            Phrase(
+                "In doubt: {amount} of its {total} kWh",
+                ["amount": doubted + questioned, "total": total])
+        case .faulty:
+            Phrase(
+                "Still faulty: its {total} kWh include {findings}",
+                ["total": total, "findings": PhraseValue.list(findings)])
+        case .outOfDate: outOfDateSentence
+        }
+    }
+
+    private var outOfDateSentence: Phrase {
+        if isRestated, recalled + void == 0 {
+            return Phrase("Out of date: a newer report has replaced it")
+        }
+        if findings.count == 1, recalled > 0 {
             return Phrase(
                 "Out of date: {amount} of its {total} kWh are recalled",
                 ["amount": recalled, "total": total])
         }
-        if void > 0 {
+        if findings.count == 1, void > 0 {
             return Phrase(
                 "Out of date: {amount} of its {total} kWh are frozen or withdrawn",
                 ["amount": void, "total": total])
         }
-        if isRestated { return Phrase("Out of date: a newer report has replaced it") }
-        guard verdict == .doubted else {
-            return Phrase("Valid today: all {total} kWh", ["total": total])
-        }
         return Phrase(
-            "In doubt: {amount} of its {total} kWh",
-            ["amount": doubted + questioned, "total": total])
+            "Out of date: its {total} kWh include {findings}",
+            ["total": total, "findings": PhraseValue.list(findings)])
     }
+
+    /// Each kind of fault or change that some energy has, with its amount.
+    private var findings: [PhraseValue] {
+        let inDoubt: UInt64 = doubted + questioned
+        let kinds: [(amount: UInt64, label: Phrase)] = [
+            (recalled, Phrase("{amount} kWh recalled", ["amount": recalled])),
+            (void, Phrase("{amount} kWh frozen or withdrawn", ["amount": void])),
+            (inDoubt, Phrase("{amount} kWh doubted", ["amount": inDoubt])),
+            (redeemed, Phrase("{amount} kWh since redeemed", ["amount": redeemed])),
+            (writtenOff, Phrase("{amount} kWh since written off", ["amount": writtenOff])),
+            (transferred, Phrase("{amount} kWh since transferred", ["amount": transferred])),
+        ]
+        return kinds.filter { $0.amount > 0 }.map(\.label.phraseValue)
+    }
+}
+
+extension Standing.Part {
+    fileprivate var isVoid: Bool { verdict.isFault && !isRecalled && verdict != .doubted }
 }

@@ -13,6 +13,7 @@ import { evidenceLines, verdictOf, verifiedTables } from "./verified-parts.js";
 import { tr } from "./words.js";
 
 const isSaved = !location.protocol.startsWith("http");
+const isExported = location.pathname.endsWith("/verify.html");
 const byId = (id) => document.getElementById(id);
 /** What is checked: named `bytes`, a report's unread `archive`, or null. */
 const chosen = { proof: null, genesis: null, checkpoint: null };
@@ -58,6 +59,10 @@ async function choose(kind, file) {
 /** A document of this node. Nothing that it says is believed: it is checked. */
 async function fetched(path, name) {
   const answer = await fetch(path, { credentials: "omit" });
+  if (answer.status === 404 && isExported && path.startsWith("/v1/drecs/")) {
+    throw new Refused(tr("This export has proofs of whole lots only, and none under that id. "
+      + "Type the range of the whole lot, or ask a member’s site."));
+  }
   if (answer.status === 404) throw new Refused(tr("This node has nothing under that id."));
   if (!answer.ok) {
     throw new Refused(

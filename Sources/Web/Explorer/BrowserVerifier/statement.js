@@ -18,6 +18,8 @@ const GENERAL_LIMITS = [
   new Phrase("A proof of D-RECs omits reviews and suspensions of accounts and devices."),
   new Phrase("A proof cannot show that no other range has the same energy."),
 ];
+const DEVICE_LIMIT =
+  new Phrase("A proof of a device omits its reviews and suspensions, and those of its owner.");
 
 export const ACCOUNT_KINDS = [
   "unknown", "initiative", "authority", "developer", "aggregator", "buyer", "intermediary",
@@ -104,11 +106,13 @@ export function statementOf(replay) {
     projects: projectsOf(replay),
     grade: gradeOf(replay),
     ...standingOf(replay),
-    limits: replay.ranges.length > 0 ? limitsOf(replay) : [],
+    limits: limitsOf(replay),
   };
 }
 
-function limitsOf({ unlocated, depth }) {
+function limitsOf({ subject, ranges, unlocated, depth }) {
+  if (["device", "devices"].includes(subject.kind)) return [DEVICE_LIMIT];
+  if (ranges.length === 0) return [];
   const frozen = unlocated.map(({ range: { project, vintage }, total }) => new Phrase(
     "{total} Wh of {series} are frozen, and this file does not show where. "
     + "So it counts these D-RECs as doubted; the node and smaller proofs can tell.",

@@ -1,10 +1,15 @@
 // Asks the page's own node whether the energy of a proof or a report is still good.
 import { element, energyOf } from "./page-parts.js";
 import { isBefore, meetings } from "./ranges.js";
-import { tr } from "./words.js";
+import { isRecalled } from "./verified-parts.js";
+import { FAULTS } from "./verified.js";
+import { listOf, tr } from "./words.js";
 
 /**
- * @typedef {{range: string, kilowattHours: number, standing: string, notes: string[]}} TodaysPart
+ * @typedef {{range: string, kilowattHours: number, standing: string, use: string,
+ *   notes: string[]}} TodaysPart
+ * @typedef {{hasNewFault: boolean, redeemed: number, writtenOff: number, transferred: number}}
+ *   Changes
  */
 
 /** @type {(path: string) => Promise<any>} */
@@ -16,18 +21,34 @@ async function askNode(path) {
 
 /**
  * A node refuses a range with too many lots, which is then halved.
- * @type {(range: string) => Promise<TodaysPart[]>}
+ * @type {(range: string) => Promise<{standingParts: TodaysPart[], lots: object[]}[]>}
  */
-async function todaysParts(range) {
+async function todaysHoldings(range) {
   try {
-    return (await askNode(`/v1/drecs/${range}`)).standingParts;
+    return [await askNode(`/v1/drecs/${range}`)];
   } catch (error) {
     if (error.cause !== 400 || energyOf(range) < 2) throw error;
     const [, series, first, last] = /^(.*-)(\d+)\.\.(\d+)$/.exec(range);
     const middle = (BigInt(first) + BigInt(last)) / 2n;
-    return [...await todaysParts(`${series}${first}..${middle}`),
-      ...await todaysParts(`${series}${middle + 1n}..${last}`)];
+    return [...await todaysHoldings(`${series}${first}..${middle}`),
+      ...await todaysHoldings(`${series}${middle + 1n}..${last}`)];
   }
+}
+
+/**
+ * Ascending copies with parsed ranges, as `meetings` takes them.
+ * @type {(items: {range: string}[]) => {range: object}[]}
+ */
+function withParsedRanges(items) {
+  return items.map((item) => {
+    const [project, vintage, first, last = first] = item.range.match(/\d+/g).map(BigInt);
+    return { ...item, range: { project, vintage, first, last } };
+  }).sort((one, other) => (isBefore(one.range, other.range) ? -1 : 1));
+}
+
+/** @type {(met: {range: object}[]) => number} */
+function metEnergy(met) {
+  return met.reduce((all, { range }) => all + Number(range.last - range.first) + 1, 0);
 }
 
 /**
@@ -36,38 +57,86 @@ async function todaysParts(range) {
  */
 function countedEnergy(parts, inReport) {
   if (!inReport) return parts.reduce((all, part) => all + Number(part.kilowattHours), 0);
-  const parsed = parts.map(({ range }) => {
-    const [project, vintage, first, last = first] = range.match(/\d+/g).map(BigInt);
-    return { range: { project, vintage, first, last } };
-  });
-  parsed.sort((one, other) => (isBefore(one.range, other.range) ? -1 : 1));
-  return meetings(parsed, inReport)
-    .reduce((all, { range }) => all + Number(range.last - range.first) + 1, 0);
+  return metEnergy(meetings(withParsedRanges(parts), inReport));
+}
+
+/** @type {(part: TodaysPart) => boolean} */
+function isVoid(part) {
+  return ["frozen", "withdrawn"].includes(part.standing) && !isRecalled(part);
 }
 
 /**
- * The verdict and its headline, as `drec verify --online` finds them.
- * @type {(parts: TodaysPart[], inReport: object[] | null, isRestated: boolean) => string[]}
+ * What happened to a proof's D-RECs after it was made.
+ * @type {(statement: object, parts: TodaysPart[], lots: object[]) => Changes}
  */
-function todaysVerdict(parts, inReport, isRestated) {
+function changesSince(statement, parts, lots) {
+  const met = meetings(withParsedRanges(parts), withParsedRanges(statement.standingParts));
+  const added = (test) => metEnergy(met.filter(({ one, other }) => test(one) && !test(other)));
+  const owned = withParsedRanges(lots.map(({ part, owner }) => ({ range: part, owner })));
+  return {
+    hasNewFault: added(isRecalled) + added(isVoid) > 0,
+    redeemed: added(({ use }) => use === "redeemed"),
+    writtenOff: added(({ use, standing }) => use === "retired" && standing !== "withdrawn"),
+    transferred: metEnergy(meetings(owned, withParsedRanges(statement.lots))
+      .filter(({ one, other }) => one.owner !== other.owner)),
+  };
+}
+
+/**
+ * The verdict, its headline and advice, as `drec verify --online` finds them. Only a proof has
+ * changes.
+ * @type {(parts: TodaysPart[], inReport: object[] | null, isRestated: boolean,
+ *   changes: Changes | null) => string[]}
+ */
+function todaysVerdict(parts, inReport, isRestated, changes) {
   /** @type {(test: (part: TodaysPart) => boolean) => number} */
   const counted = (test) => countedEnergy(parts.filter(test), inReport);
   const total = counted(() => true);
-  let amount = counted(({ notes }) => notes.includes("recalled") || notes.includes("recallOpen"));
-  if (amount > 0) {
-    return ["outOfDate",
-      tr("Out of date: {amount} of its {total} kWh are recalled", { amount, total })];
+  const recalled = counted(isRecalled);
+  const voided = counted(isVoid);
+  const doubted = counted((part) => !isRecalled(part) && !isVoid(part)
+    && (part.standing === "doubted" || part.notes.includes("recallProposed")));
+  const isFaulty = recalled + voided > 0;
+  const { hasNewFault = isFaulty, redeemed = 0, writtenOff = 0, transferred = 0 } = changes ?? {};
+  const found = [
+    [recalled, tr("{amount} kWh recalled", { amount: recalled })],
+    [voided, tr("{amount} kWh frozen or withdrawn", { amount: voided })],
+    [doubted, tr("{amount} kWh doubted", { amount: doubted })],
+    [redeemed, tr("{amount} kWh since redeemed", { amount: redeemed })],
+    [writtenOff, tr("{amount} kWh since written off", { amount: writtenOff })],
+    [transferred, tr("{amount} kWh since transferred", { amount: transferred })],
+  ].filter(([amount]) => amount > 0).map(([, label]) => label);
+  const advice = !changes ? tr("Do not accept its figures. Ask for a renewed report.")
+    : isFaulty ? tr("Do not buy or count this energy.")
+      : tr("The file shows an earlier owner or use. Ask for a new proof.");
+  if (isRestated && !isFaulty) {
+    return ["outOfDate", tr("Out of date: a newer report has replaced it"), advice];
   }
-  amount = counted(({ standing }) => ["frozen", "withdrawn"].includes(standing));
-  if (amount > 0) {
-    return ["outOfDate",
-      tr("Out of date: {amount} of its {total} kWh are frozen or withdrawn", { amount, total })];
+  if (hasNewFault || redeemed + writtenOff + transferred > 0) {
+    return ["outOfDate", outOfDateHeadline(found, total, recalled, voided), advice];
   }
-  if (isRestated) return ["outOfDate", tr("Out of date: a newer report has replaced it")];
-  amount = counted(({ standing, notes }) =>
-    ["frozen", "withdrawn", "doubted"].includes(standing) || notes.includes("recallProposed"));
-  return amount > 0 ? ["doubted", tr("In doubt: {amount} of its {total} kWh", { amount, total })]
-    : ["valid", tr("Valid today: all {total} kWh", { total })];
+  if (isFaulty) {
+    const values = { total, findings: listOf(found) };
+    return ["faulty", tr("Still faulty: its {total} kWh include {findings}", values), advice];
+  }
+  if (doubted > 0) {
+    return ["doubted", tr("In doubt: {amount} of its {total} kWh", { amount: doubted, total }),
+      tr("Wait for the outcome before you rely on this energy.")];
+  }
+  return ["valid", tr("Valid today: all {total} kWh", { total }),
+    tr("Nothing is recalled or in doubt. This is this site’s answer, not a proof.")];
+}
+
+/** @type {(found: string[], total: number, recalled: number, voided: number) => string} */
+function outOfDateHeadline(found, total, recalled, voided) {
+  if (found.length === 1 && recalled > 0) {
+    return tr("Out of date: {amount} of its {total} kWh are recalled", { amount: recalled, total });
+  }
+  if (found.length === 1 && voided > 0) {
+    return tr("Out of date: {amount} of its {total} kWh are frozen or withdrawn",
+      { amount: voided, total });
+  }
+  return tr("Out of date: its {total} kWh include {findings}", { total, findings: listOf(found) });
 }
 
 /**
@@ -89,39 +158,51 @@ function comparison(parts, inReport) {
 }
 
 /** @type {(result: any, network: string) => Promise<any[]>} */
-async function askForVerdict({ statement, report, counted }, network) {
+async function askForVerdict({ statement, levels, report, counted }, network) {
   const status = await askNode("/v1/status");
   if (status.network.hash !== network || !status.ready) throw new Error("this node cannot tell");
+  // An earlier state would look like a later change.
+  if (statement && status.height < levels.current.height) throw new Error("this node is behind");
   const parts = [];
+  const lots = [];
   let isRestated = false;
-  for (const { range } of statement?.standingParts ?? []) parts.push(await todaysParts(range));
+  for (const range of statement?.ranges ?? []) {
+    for (const holding of await todaysHoldings(range)) {
+      parts.push(holding.standingParts);
+      lots.push(holding.lots);
+    }
+  }
   for (const { entry } of report?.redemptions ?? []) {
     const redemption = await askNode(`/v1/redemptions/${entry}`);
     parts.push(redemption.standingParts);
     isRestated ||= (redemption.restatements ?? []).some(({ claim }) => claim === report.claim);
   }
   const all = parts.flat();
-  return [...todaysVerdict(all, counted, isRestated), ...comparison(all, counted)];
+  const changes = statement ? changesSince(statement, all, lots.flat()) : null;
+  const [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes);
+  const isQuestioned = verdict !== "valid" && all.some((part) =>
+    FAULTS.includes(part.standing) || part.notes.includes("recallProposed"));
+  const list = isQuestioned ? [" ", element("a", { href: "/recalls" }, tr("Recalls"))] : [];
+  return todaysBox(verdict, headline, [advice, ...list], comparison(all, counted));
+}
+
+/** @type {(verdict: string, headline: string, advice: any[], figures: Element[]) => Element[]} */
+function todaysBox(verdict, headline, advice, figures) {
+  return [element("div", { "data-standing": verdict },
+    element("h2", {}, headline), element("p", {}, ...advice), ...figures)];
 }
 
 /**
- * The box above a verified file's result; none if the file has no energy.
+ * The box above a verified file's result.
  * @type {(result: any, network: string, isOffline: boolean) => Promise<Element[]>}
  */
 export async function todaysStanding(result, network, isOffline) {
-  if (!result.report && !result.statement?.standingParts?.length) return [];
-  const unknown = ["unknown", tr("Today’s standing is unknown")];
-  const [verdict, headline, ...figures] = isOffline ? unknown
-    : await askForVerdict(result, network).catch(() => unknown);
-  const advice = {
-    valid: tr("Nothing is recalled or in doubt. This is this site’s answer, not a proof."),
-    doubted: tr("Wait for the outcome before you rely on this energy."),
-    outOfDate: result.report ? tr("Do not accept its figures. Ask for a renewed report.")
-      : tr("Do not buy or count this energy."),
-    unknown: tr("A file cannot show later recalls or suspensions. Check it on a member’s site."),
-  }[verdict];
-  const list = ["doubted", "outOfDate"].includes(verdict)
-    ? [" ", element("a", { href: "/recalls" }, tr("Recalls"))] : [];
-  return [element("div", { "data-standing": verdict },
-    element("h2", {}, headline), element("p", {}, advice, ...list), ...figures)];
+  const unknownBox = (advice) =>
+    todaysBox("unknown", tr("Today’s standing is unknown"), [advice], []);
+  if (!result.report && result.statement.ranges.length === 0) {
+    return unknownBox(tr("This file has no energy, so no node was asked about today."));
+  }
+  const unknown = unknownBox(
+    tr("A file cannot show later recalls or suspensions. Check it on a member’s site."));
+  return isOffline ? unknown : askForVerdict(result, network).catch(() => unknown);
 }

@@ -1,10 +1,20 @@
 // What the page shows of verified energy: who attested it, what is frozen, what registries say.
 import { element, energyOf, table, written } from "./page-parts.js";
 import { FAULTS } from "./verified.js";
-import { day, exactTime, fragment, labelOf, tr } from "./words.js";
+import { day, exactTime, fragment, labelOf, listOf, tr } from "./words.js";
 
 const SPENT = ["redeemed", "retired"];
-const RECALLS = ["recallOpen", "recalled"];
+const FAULT_LABELS = {
+  withdrawn: (amount) => tr("{amount} kWh withdrawn", { amount }),
+  recalled: (amount) => tr("{amount} kWh recalled", { amount }),
+  frozen: (amount) => tr("{amount} kWh frozen", { amount }),
+  doubted: (amount) => tr("{amount} kWh doubted", { amount }),
+};
+
+/** @type {(part: {notes: string[]}) => boolean} */
+export function isRecalled({ notes }) {
+  return notes.includes("recalled") || notes.includes("recallOpen");
+}
 
 function line(word, tone, ...content) {
   return element("p", { "data-told": word }, element("strong", { class: `badge ${tone}` }, word),
@@ -13,21 +23,28 @@ function line(word, tone, ...content) {
 
 /** The headline and its tone, which is good only if the file shows no fault and can hide none. */
 export function verdictOf(statement) {
-  const { standing, kilowattHours, depth, projects } = statement;
+  const { standing, depth, projects } = statement;
   if (depth === "totals" && standing === "doubted") {
     return ["state-faulty", tr("The proof holds, but some of the energy may be frozen")];
   }
-  if (FAULTS.includes(standing)) {
-    const count = energyWhere(statement, (part) => part.standing === standing);
-    const recalled = energyWhere(statement, (part) => part.standing === "frozen"
-      && part.notes.some((note) => RECALLS.includes(note)));
-    const fault = standing === "frozen" && recalled === count ? "recalled" : standing;
-    return ["state-faulty", faultHeadlines(count, Number(kilowattHours))[fault]];
-  }
+  if (FAULTS.includes(standing)) return ["state-faulty", faultHeadline(statement)];
   if (["holdings", "totals"].includes(depth) && projects.some(({ attested }) => attested)) {
     return ["state-open", tr("The proof holds, but does not show who attested the energy")];
   }
   return ["state-good", tr("The proof holds")];
+}
+
+/** Names each kind of fault that some energy has. */
+function faultHeadline(statement) {
+  const total = Number(statement.kilowattHours);
+  const kindOf = (part) =>
+    (part.standing === "frozen" && isRecalled(part) ? "recalled" : part.standing);
+  const found = Object.keys(FAULT_LABELS)
+    .map((kind) => ({ kind, amount: energyWhere(statement, (part) => kindOf(part) === kind) }))
+    .filter(({ amount }) => amount > 0);
+  if (found.length === 1) return faultHeadlines(found[0].amount, total)[found[0].kind];
+  const findings = listOf(found.map(({ kind, amount }) => FAULT_LABELS[kind](amount)));
+  return tr("The proof holds, but its {total} kWh include {findings}", { total, findings });
 }
 
 function faultHeadlines(count, total) {

@@ -43,6 +43,15 @@ export function fragment(...parts) {
   return result;
 }
 
+/**
+ * `a, b and c`
+ * @type {(items: string[]) => string}
+ */
+export function listOf(items) {
+  return items.length === 1 ? items[0]
+    : tr("{others} and {last}", { others: items.slice(0, -1).join(", "), last: items.at(-1) });
+}
+
 export function grouped(integer) {
   return String(integer).replace(/\B(?=(\d{3})+$)/g, CATALOGUE.groupMark);
 }
