@@ -291,7 +291,7 @@ class AttestedCommandTests(AttestedNetwork):
         self.submit(self.readings("IREC", june=500_000, august=2_000_000))
         [eacs] = self.json(*request)["requested"]
         self.drec("eac", "export", eacs, self.path("request"), "--device-code", "D", "--recipient-account", "A",
-                  "--time-zone", "Asia/Kolkata")
+                  "--time-zone", "Asia/Kolkata", says="late reading")
         with open(self.path("request/issue.json"), encoding="utf-8") as file:
             issue = json.load(file)
         self.assertEqual((issue["startDate"], issue["endDate"], issue["productionVolume"]),

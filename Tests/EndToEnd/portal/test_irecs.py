@@ -194,6 +194,8 @@ def test_refusals_suspensions_and_cancellations():
         story.accept(sale)
     run("owner", f"sale deliver {sales[0]}")
     assert story.tasks("owner", "transfer")
+    run("owner", f"sale credit {sales[0]} --invoice-number C1")
+    assert str(sales[0]) in story.refused("owner", f"registry done {story.tasks('owner', 'transfer')[0]}")
     story.network.first.sign("device suspend D1 --reason false-data")
     story.network.catch_up(story.node)
     assert not story.tasks("owner", "transfer")

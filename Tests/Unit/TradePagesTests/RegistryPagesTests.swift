@@ -49,6 +49,14 @@ import Workflows
         }
     }
 
+    @Test(arguments: [(1, 2025), (2, 2026)])
+    func `the page opens on a year of which a month is over`(month: Int, year: Int) throws {
+        let series = ["104-2026", "104-2025"].compactMap { SeriesID($0) }
+        let day = try #require(CivilDay(year: 2026, month: month, day: 11))
+        let chosen = RegistryCertificatesModel.firstChoice(among: series, at: day.start)
+        #expect(chosen?.vintage == UInt32(year))
+    }
+
     @Test func `a registrar reaches all of its work and no other`() async throws {
         let spent = Samples.certificate("EAC104-2025-1..2", number: 501).with([
             "standingParts": [

@@ -42,7 +42,8 @@ extension RoutineTests {
             try await member.drec(
                 "review approve \(papers["number"] ?? 0) --from 2027-01-01", as: .auditor)
             try member.write(
-                "device,start,end,wh\nroof,2027-10-01,2027-11-01,1500000\n", to: "month.csv")
+                "device,start,end,wh\nroof,2027-09-01,2027-10-01,600000\n"
+                    + "roof,2027-10-01,2027-11-01,1500000\n", to: "month.csv")
             try await member.drec("readings submit @month.csv --defer", as: .owner)
             try await owner.act("A2/readings-issue")
             let page = try await owner.act(
@@ -58,6 +59,9 @@ extension RoutineTests {
                 try await member.items("/v1/lots?owner=A2").first?["range"] as? String
             ).split(separator: "-")[0]
             let unit = "EAC\(series.dropFirst(4))-2027-1"
+            // The second MWh is of the same month, so the sale's page requests it too.
+            let form = try await member.user(.owner).get("/my/sales/\(sale)").body
+            #expect(form.contains("value=\"\(unit)..2\""))
             try await owner.act("A2/registry-request", status: 422)
             try await owner.act("A2/registry-request", ["certificates": unit])
             #expect(

@@ -45,6 +45,10 @@ private struct TestSale {
         try await member.user(account).text(path)
     }
 
+    func isBuyersTask() async throws -> Bool {
+        try await member.user(.buyer).text("/my").contains("Pay the invoice")
+    }
+
     func invoicePage() async throws -> String {
         let body = try await member.user(.buyer).get(path).body
         let link = try #require(body.firstMatch(of: /\/my\/invoices\/\d+/))
@@ -141,6 +145,9 @@ extension RoutineTests {
             #expect(page.contains("are doubted") && !page.contains("Send the invoice"))
             try await member.drec("device reinstate D1", as: .initiative)
             try await sale.step("invoice", invoice)
+            #expect(try await sale.isBuyersTask())
+            try await member.drec("device suspend D1 --reason duplicate", as: .initiative)
+            #expect(try await !sale.isBuyersTask())
         }
     }
 
@@ -179,7 +186,9 @@ extension RoutineTests {
             try await member.generate(70)
             member.clock.advance(seconds: 33 * Timestamp.secondsPerDay)
             try await sale.step("invoice", "--invoice-number N-1 \(TestSale.bank)")
+            #expect(try await sale.isBuyersTask())
             try await sale.step("receipt")
+            #expect(try await !sale.isBuyersTask())
             #expect(try await sale.text(for: .owner).contains("Ask for a deposit"))
             try await member.drec("device suspend D1 --reason false-data", as: .initiative)
             #expect(try await !sale.text(for: .owner).contains("Ask for a deposit"))

@@ -78,6 +78,10 @@ package struct AccountMilestones: Sendable {
     package var openSales: [LogIndex] = []
     /// The cancelled ones among them whose D-RECs it still holds, although others produced them.
     package var unreturnedSales: Set<LogIndex> = []
+    /// Its latest purchases for which only the documents tell whether an invoice is open.
+    package var invoicedPurchases: [LogIndex] = []
+    /// Whether there may be more of those.
+    package var hasOlderPurchases: Bool = false
 
     package init() {}
 }

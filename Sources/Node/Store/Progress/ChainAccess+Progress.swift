@@ -6,6 +6,9 @@ import Wire
 extension ChainAccess: ProgressQueries {
     /// An overview names only one of them.
     private static let latestSales: Int = 5
+    /// These keep an overview's cost the same however much an account has bought.
+    private static let searchedPurchases: Int = 50
+    private static let openedPurchases: Int = 10
 
     package var ledgerState: any StateReader { self }
 
@@ -74,7 +77,31 @@ extension ChainAccess: ProgressQueries {
         found.openSales = try sales.filter {
             try found.unreturnedSales.contains($0) || mayBeOpen(sale: $0, at: time)
         }
+        let purchases: [UInt64] = try latest(
+            .documentAuthor, .documentStarts, ProtoDocumentKind.request.rawValue,
+            limit: Self.searchedPurchases + 1)
+        let invoiced: [LogIndex] = try mayBePayable(purchases, by: account)
+        found.invoicedPurchases = Array(invoiced.prefix(Self.openedPurchases))
+        found.hasOlderPurchases =
+            purchases.count > Self.searchedPurchases || invoiced.count > Self.openedPurchases
         return found
+    }
+
+    /// Those that the ledger does not count as unpaid, by the seller's last message, latest first.
+    private func mayBePayable(_ purchases: [UInt64], by buyer: AccountID) throws -> [LogIndex] {
+        var found: [(number: LogIndex, lastMessage: UInt64)] = []
+        for number in purchases.map({ LogIndex($0) }) {
+            guard let thread = try thread(of: number) else { continue }
+            if let sale = thread.sales.first, ![.paid, .delivered].contains(sale.value.status) {
+                continue
+            }
+            // A single message is an acceptance, or an invoice that the escrow has settled.
+            let messages: [DocumentRecord] = thread.documents.filter { $0.author != buyer }
+            if messages.count > 1, let last = messages.last {
+                found.append((number, last.position))
+            }
+        }
+        return found.sorted { $0.lastMessage > $1.lastMessage }.map(\.number)
     }
 
     private func hasProject(_ author: AccountID) throws -> Bool {

@@ -112,6 +112,12 @@ extension OverviewModel {
                 Phrase("You have written about its papers.")
             )
         }
+        if milestones.hasOlderPurchases {
+            return (
+                Phrase("Older purchases are not checked here"),
+                Phrase("“Purchases and sales” shows whether their invoices are open.")
+            )
+        }
         guard let step = checklist.current else {
             return (
                 Phrase("Nobody is waiting for you"), Phrase("You are notified when that changes.")

@@ -176,10 +176,16 @@ struct OverviewPage: VisitorPage {
             try $0.milestones(of: account, at: now)
         }
         if isTrader, model.account.status == .active {
-            let deals: [Deal] = try await threads(model.milestones.openSales).compactMap {
+            let open: [LogIndex] = model.milestones.openSales
+            let numbers: [LogIndex] =
+                open + model.milestones.invoicedPurchases.filter { !open.contains($0) }
+            let deals: [Deal] = try await threads(numbers).compactMap {
                 Deal($0, at: context.clock.now)
             }
-            model.sales = deals.compactMap { OpenSale($0, of: account) }
+            model.sales = deals.filter { open.contains($0.thread.number) }.compactMap {
+                OpenSale($0, of: account)
+            }
+            model.reminders += try await payments(in: deals, model.account.totals)
             for deal in deals
             where model.milestones.unreturnedSales.contains(deal.thread.number)
                 && deal.terms?.lines.contains(where: \.isBundle) == true
@@ -203,6 +209,27 @@ struct OverviewPage: VisitorPage {
             }
             return AccountNames(names.filter { !$0.value.isEmpty })
         }
+    }
+
+    /// The open invoices that the ledger does not count, since no unpaid escrow stands for them.
+    private func payments(in deals: [Deal], _ totals: AccountTotals) async throws -> [Attention] {
+        let holdsDoubted: Bool = totals.held(.doubted) + totals.held(.redeemedDoubted) > 0
+        var steps: [Attention] = []
+        for deal in deals.reversed() where deal.buyer == visitor.account {
+            guard [.paid, .delivered, .agreed].contains(deal.stage), !deal.isReportedPaid,
+                !deal.account.payable.isEmpty, let outlook = deal.outlook
+            else { continue }
+            // The totals spare a request for each delivered sale.
+            let mayBeDoubted: Bool = deal.stage == .paid || deal.stage == .delivered && holdsDoubted
+            if mayBeDoubted, try await business.isDoubted(deal) { continue }
+            let isOverdue: Bool = deal.payment(at: context.clock.now) == .overdue
+            steps.append(
+                Attention(
+                    .money, isOverdue ? .bad : .waiting, Phrase("Pay the invoice"), outlook,
+                    Phrase("Open the sale"), to: .sale(deal.thread.number)
+                ).asStep)
+        }
+        return steps
     }
 
     private func energyReminders(for account: FleetAccount) async throws -> [Attention] {

@@ -57,7 +57,7 @@ struct RegistryCertificatesModel {
         candidates = facilities.items.filter { $0.programme != nil }.flatMap(\.series)
             .filter { $0.activeKilowattHours >= WattHours.drecsPerEAC }.map(\.id)
             .sorted { ($1.vintage, $0) < ($0.vintage, $1) }
-        dueSeries = SeriesID(values["due"]) ?? candidates.first
+        dueSeries = SeriesID(values["due"]) ?? Self.firstChoice(among: candidates, at: trading.now)
         let own = Dictionary(facilities.items.map { ($0.id, $0) }) { first, _ in first }
         let needed: [PoolID] = series.union([dueSeries].compactMap(\.self)).map(\.project)
         projects = try await client.projects(needed, adding: own)
@@ -70,6 +70,13 @@ struct RegistryCertificatesModel {
                 loaded: (programmes, projects), client
             ).runs
         }
+    }
+
+    /// The latest series of which a month is over, or else the latest.
+    static func firstChoice(among candidates: [SeriesID], at now: Timestamp) -> SeriesID? {
+        let month: CivilMonth = .init(now)
+        let begun: SeriesID? = candidates.first { CivilMonth(ordinal: $0.vintage * 12) < month }
+        return begun ?? candidates.first
     }
 
     private static func rows(of parts: [Standing.Part], _ runs: [V1.Certificate]) -> [Row] {

@@ -51,16 +51,21 @@ struct RegistryCertificatesView {
                 .form(path, tr("Request them"), isPrimary: false, fields),
             ]
         }
+        let nothing: HTML = tr(
+            "Nothing is due here. A whole MWh is due once its month or quarter is over.")
+        let elsewhere: HTML =
+            model.candidates.contains { $0 != model.dueSeries }
+            ? tr("Choose another facility or year to see what is due there.") : .empty
         let table = HTML.table(
             tr("Ready to request"),
             [.text(tr("Programme")), .number("MWh"), .text(tr("Certificates"))], rows,
-            showsCaption: false,
-            empty: tr(
-                "Nothing is due here. A whole MWh is due once its month or quarter is over."
-            ))
+            showsCaption: false, empty: .sentences([nothing, elsewhere]))
         return .card(
             tr("Ready to request"),
-            note: tr("Requested certificates are locked until the registry answers."),
+            note: .sentences([
+                tr("Requested certificates are locked until the registry answers."),
+                tr("Request all MWh of a period together. The registry takes it only once."),
+            ]),
             actions: seriesChoice, table + model.facilities.links.html)
     }
 

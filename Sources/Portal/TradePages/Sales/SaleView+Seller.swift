@@ -94,10 +94,28 @@ extension SaleView {
             return model.hasRegistrySteps
                 ? .empty : .paragraph(tr("The registrar records them next."))
         }
-        let named: String = model.unrequested.map(\.shortName).joined(separator: ",")
+        guard !model.toRequest.isEmpty else {
+            return .paragraph(
+                tr(
+                    "{certificates} can be requested once their month or quarter is over.",
+                    ["certificates": Self.names(of: model.unrequested)]))
+        }
+        let others: [DRECRange] = model.toRequest.subtracting(model.unrequested)
+        let reason: HTML = tr(
+            "This also requests {certificates}, because the registry takes each period only once.",
+            ["certificates": Self.names(of: others)])
+        let named: String = model.toRequest.map(\.shortName).joined(separator: ",")
         return ProcedureForm(
             .requestCertificates, at: model.path, form, fixed: [.certificates: named]
-        ).html(tr("Request them"), isPrimary: true)
+        ).html(
+            tr("Request them"), isPrimary: true,
+            .paragraph(
+                others.isEmpty ? .empty : reason,
+                tr("Requested certificates are locked until the registry answers.")))
+    }
+
+    private static func names(of ranges: [DRECRange]) -> String {
+        ranges.map(\.shortName).joined(separator: ", ")
     }
 
     private func counterForm(isMain: Bool) -> HTML {

@@ -142,10 +142,9 @@ struct SaleView {
     }
 
     private func escrowStep(_ cancel: HTML) -> Step {
-        let isReported: Bool = deal.stage == .paid && deal.account.held.minor == 0
-        guard let payment, !isReported else {
+        guard let payment, !deal.isReportedPaid else {
             let news: HTML =
-                isReported
+                deal.isReportedPaid
                 ? tr("The seller is checking your payment, and will then deliver.")
                 : deal.validInvoices.isEmpty
                     ? tr("There is no open invoice.")

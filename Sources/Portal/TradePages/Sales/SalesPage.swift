@@ -25,6 +25,8 @@ struct SaleModel: Sendable {
     var allocation: Allocation?
     /// Its MWh whose I-RECs are not even requested.
     var unrequested: [DRECRange] = []
+    /// Those of them that are due, with the other MWh of their periods.
+    var toRequest: [DRECRange] = []
     /// The asking prices that a request does not meet, in their currency or at all.
     var unmetPrices: [(project: String, price: Money)] = []
     var draft: SaleTerms?
@@ -211,6 +213,7 @@ struct SalesPage: VisitorPage {
             model.allocation = try await business.allocate(terms, of: deal.seller)
             model.unrequested = try await client.standing(of: model.allocation?.uncertified ?? [])
                 .filter { $0.use != .requested }.map(\.range).merged
+            model.toRequest = try await trading.dueInPeriods(of: model.unrequested)
         }
         if deal.stage == .requested, !deal.hasSellersTerms, let terms = deal.terms {
             for line in terms.lines {

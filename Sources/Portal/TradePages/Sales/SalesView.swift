@@ -99,7 +99,7 @@ extension Deal {
     /// The stage and the state of the money. Until the delivery, the money is the stage.
     func badges(at now: Timestamp) -> HTML {
         guard let payment = payment(at: now) else { return badge }
-        if stage == .paid, account.held.minor == 0 { return badge }
+        if isReportedPaid { return badge }
         let tone: Tone =
             switch payment {
             case .open, .partlyPaid, .refundDue: .waiting

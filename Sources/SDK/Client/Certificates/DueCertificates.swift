@@ -1,4 +1,5 @@
 import Ledger
+import LedgerSchema
 import Localization
 package import Primitives
 import Wire
@@ -25,6 +26,7 @@ package struct DueCertificates {
     private let time: Timestamp
     private let programmes: [V1.Programme]
     private var projects: [PoolID: V1.Project] = [:]
+    private var duePeriods: [V1.GenerationPeriod] = []
     package private(set) var runs: [Run] = []
 
     /// - Parameters:
@@ -63,6 +65,20 @@ package struct DueCertificates {
             guard first <= last else { continue }
             try await look(at: first...last, of: range.series, owner)
         }
+    }
+
+    /// The due MWh among these, and all others of their series up to the same month.
+    ///
+    /// A registry takes each period once, so MWh that are left out could not follow later.
+    package func completingPeriods(of wanted: [DRECRange]) -> [DRECRange] {
+        let touched: [V1.GenerationPeriod] = duePeriods.filter {
+            !wanted.intersecting([$0.range]).isEmpty
+        }
+        let ends: [SeriesID: CivilMonth] = .init(
+            touched.map { ($0.range.series, $0.lastMonth) }, uniquingKeysWith: max)
+        return duePeriods.filter { period in
+            ends[period.range.series].map { period.lastMonth <= $0 } == true
+        }.map(\.range).merged
     }
 
     /// Available D-RECs, joined where one account's touch.
@@ -111,6 +127,7 @@ package struct DueCertificates {
     ) {
         let series: SeriesID = period.range.series
         guard let eacs = period.range.eacs, period.start <= period.end else { return }
+        duePeriods.append(period)
         let energy: Range<Timestamp> = period.start..<period.end
         if let run = runs.last, run.series == series, run.owner == owner,
             run.programme.number == programme.number, run.eacs.upperBound + 1 == eacs.lowerBound

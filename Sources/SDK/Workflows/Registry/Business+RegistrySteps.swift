@@ -59,7 +59,7 @@ extension Business {
         guard tasks.contains(where: \.needsPayment) else { return tasks.map(RegistryStep.init) }
         let unpaid: [(sale: LogIndex, ranges: [DRECRange])]
         do {
-            unpaid = try await unpaidSales(among: tasks.map(\.range).merged)
+            unpaid = try await unpaidSales(behind: tasks)
         } catch let error as UnreadableDocument where error.status == .forbidden {
             // These steps are for a user who can read the sales.
             return tasks.filter { !$0.needsPayment }.map(RegistryStep.init)
@@ -75,14 +75,20 @@ extension Business {
         }
     }
 
-    private func unpaidSales(among wanted: [DRECRange]) async throws -> [(
+    private func unpaidSales(behind tasks: [V1.RegistryTask]) async throws -> [(
         sale: LogIndex, ranges: [DRECRange]
     )] {
         var found: [(sale: LogIndex, ranges: [DRECRange])] = []
-        for deal in try await deals() where deal.seller == account {
+        let wanted: [DRECRange] = tasks.map(\.range).merged
+        let sales: [Deal] = try await deals().filter { $0.seller == account }
+        for deal in sales {
             var open: [DRECRange] = []
-            if deal.stage == .delivered, deal.invoices.isEmpty || !deal.account.payable.isEmpty {
+            if deal.stage == .delivered, deal.isUnsettled {
                 open = try await ranges(of: deal)
+                let waiting: [V1.RegistryTask] = tasks.filter {
+                    !open.intersecting([$0.range]).isEmpty
+                }
+                open = try await open.subtracting(resold(after: deal, in: sales, for: waiting))
             } else if deal.stage == .agreed, let terms = deal.terms, let entry = terms.reservation,
                 terms.hasIRECs || !deal.account.payable.isEmpty
             {
@@ -95,6 +101,21 @@ extension Business {
             if !open.isEmpty { found.append((deal.thread.number, open.touchedMegawattHours)) }
         }
         return found
+    }
+
+    /// D-RECs that came back against a credit note are paid for by their next buyer.
+    private func resold(after deal: Deal, in sales: [Deal], for tasks: [V1.RegistryTask])
+        async throws -> [DRECRange]
+    {
+        guard deal.validInvoices.isEmpty, let entry = deal.sale?.entry else { return [] }
+        var found: [DRECRange] = []
+        for later in sales where later.stage == .delivered {
+            guard let sale = later.sale, sale.entry > entry,
+                tasks.contains(where: { $0.party == sale.buyer })
+            else { continue }
+            found += try await ranges(of: later)
+        }
+        return found.merged
     }
 
     /// A step ends its task, so repeating it sends nothing twice.

@@ -144,7 +144,12 @@ package struct RegistryExport {
             if period.overlaps {
                 notes.append(
                     "earlier requests cover the time of all this energy, so the periods "
-                        + "overlap: export it together with later certificates to avoid that")
+                        + "overlap: ask the issuer whether it takes this request, or have the "
+                        + "registrar record a refusal, which unlocks the D-RECs")
+            } else if period.hasLateReadings {
+                notes.append(
+                    "the rows of meter-reads.csv with the note \"late reading\" begin before the "
+                        + "stated period, in that of earlier requests: tell the issuer")
             }
             return period
         } catch ClientFailure.failed(let reason) {

@@ -59,6 +59,17 @@ extension Trading {
         return nil
     }
 
+    /// What to request for an order of these MWh, so that no later request overlaps it.
+    package func dueInPeriods(of ordered: [DRECRange]) async throws -> [DRECRange] {
+        let series: Set<SeriesID> = .init(ordered.map(\.series))
+        guard !series.isEmpty else { return [] }
+        let due: DueCertificates = try await .init(
+            of: account, series: series.count == 1 ? series.first : nil, programme: nil, at: now,
+            client
+        ) { series.contains($0.series) ? [$0] : [] }
+        return due.completingPeriods(of: ordered)
+    }
+
     /// Requests for the whole MWh that are due: all, or those that a reservation has delivered.
     ///
     /// Requested certificates are no longer due, so a repeated run requests nothing twice.

@@ -4,6 +4,8 @@ import Primitives
 /// The production period of a request. Registries refuse periods that overlap, so it starts where
 /// the facility's earlier requests ended.
 struct RequestPeriod {
+    private static let late: String = "late reading"
+
     /// The end of the latest reading in earlier requests; nil if there are none.
     private var previousEnd: Timestamp?
     /// The readings that earlier requests have a part of, by device and start.
@@ -38,9 +40,12 @@ struct RequestPeriod {
 
     private var first: Timestamp? { rows.map(\.start).min() }
 
+    /// Whether it has readings from the time of earlier requests that those had no part of.
+    var hasLateReadings: Bool { rows.contains { note(on: $0) == Self.late } }
+
     /// Why a reading starts before the end of earlier requests; empty for the others.
     func note(on row: EnergyShares.Share) -> String {
         guard let previousEnd, row.start < previousEnd else { return "" }
-        return shared[row.device]?.contains(row.start) == true ? "carried over" : "late reading"
+        return shared[row.device]?.contains(row.start) == true ? "carried over" : Self.late
     }
 }

@@ -20,7 +20,9 @@ extension Business {
                 "id": sale.buyer.description,
             ])
         let sums: [Phrase] = try await readableInvoices(of: number).map {
-            Phrase("The invoice is for {sum}.", ["sum": $0.total])
+            $0.creditNotes.isEmpty
+                ? Phrase("The invoice is for {sum}.", ["sum": $0.total])
+                : Phrase("After credit notes, the invoice is for {sum}.", ["sum": $0.creditable])
         }
         return Phrase(sentences: [delivery] + sums)
     }

@@ -22,6 +22,10 @@ extension Business {
         }
     }
 
+    package func isDoubted(_ deal: Deal) async throws -> Bool {
+        try await doubt(about: deal) != nil
+    }
+
     /// Reasons not to pay. The ledger cannot read the request, so it cannot check these.
     package func warnings(about deal: Deal, seller: V1.Account?, _ deliveries: [V1.Delivery])
         async throws -> SaleWarnings
@@ -100,8 +104,7 @@ extension Business {
         guard let doubt = try await doubt(about: deal) else {
             return SaleWarnings(sentences: [fault])
         }
-        let isUnsettled: Bool = deal.validInvoices.isEmpty || !deal.account.payable.isEmpty
-        return SaleWarnings(sentences: [doubt], stopsSale: isUnsettled)
+        return SaleWarnings(sentences: [doubt], stopsSale: deal.isUnsettled)
     }
 
     private func paymentWarnings(_ invoice: Invoice, _ seller: V1.Account?) async throws -> [Phrase]

@@ -35,6 +35,12 @@ extension Deal {
         return validInvoices.isEmpty ? nil : .paid
     }
 
+    /// Whether an invoice is missing or open. One that is credited in full has paid for nothing.
+    var isUnsettled: Bool { validInvoices.isEmpty || !account.payable.isEmpty }
+
+    /// Whether only the buyer's word says that the money is on its way.
+    package var isReportedPaid: Bool { stage == .paid && account.held.minor == 0 }
+
     private var isAwaitingInvoice: Bool {
         stage == .agreed || stage != .cancelled && validInvoices.isEmpty
     }
