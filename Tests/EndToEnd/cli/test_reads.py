@@ -170,6 +170,23 @@ class MonthTests(RunningNetwork):
         self.assertEqual(len(again["refused"]), 8)
         self.assertConserved()
 
+    def test_sparse_rows_leave_the_days_between_them_alone(self):
+        device = self.device(self.developer, "sparse")
+
+        def days(values):
+            return METER + "".join(f"sparse,2025-03-{day:02},{value},kWh\n" for day, value in values.items())
+
+        right = {day: 40 + day * 7 % 11 for day in range(1, 21)}
+        self.submit(days(right | {5: 8005, 9: 8009}), "--refused", self.path("left.csv"), code=REFUSED)
+        with open(self.path("left.csv"), encoding="utf-8") as file:
+            left = file.read().replace(",8005,", ",45,").replace(",8009,", ",49,")
+        self.assertEqual(self.energy(self.submit(left)), 94_000)
+        self.submit(days({10: 31, 14: 35, 18: 30}), "--replace")
+        self.nothing(days({4: 31, 11: 35}), "--interval 86400", "--replace")
+        right |= {5: 45, 9: 49, 10: 31, 14: 35, 18: 30}
+        reads = self.json("device", "reads", device)["items"]
+        self.assertEqual({int(read["start"][8:10]): read["wattHours"] // 1_000 for read in reads}, right)
+
     def test_refused_rows_come_back_to_be_corrected(self):
         self.device(self.developer, "back")
         file = self.path("refused.csv")

@@ -198,6 +198,52 @@ struct LayoutTests {
         #expect(covered.map { "\($0)" } == ["\(first)T00:00:00Z...\(last)T23:59:59Z"])
     }
 
+    /// The hours of each row where the 24 readings from 1 March on have this length and 80 Wh.
+    private func hours(of times: [String], wattHours: Int = 85, amongHours length: UInt64) throws
+        -> [UInt64]
+    {
+        let text: String = "Time,Yield Wh\n" + times.map { "2026-\($0),\(wattHours)\n" }.joined()
+        let options: ReadOptions = .init(deviceExternalID: ExternalID("roof"))
+        let file: ReadFile = try .init(TableFile(bytes: Array(text.utf8)), options)
+        let recorded: [SparseRows.Reading] = (0..<UInt64(24)).map { place in
+            let start: UInt64 = 1_772_323_200 + place * length * 3_600
+            return (Timestamp(start), Timestamp(start + length * 3_600), WattHours(80))
+        }
+        func records(_ file: ReadFile) throws -> [ReadRecord] {
+            var rows: ReadRows = try .init(file, batchSize: 100)
+            let batch: [ReadRows.Item]? = try rows.nextBatch()
+            return try #require(batch).map { try $0.get() }
+        }
+        var sparse: SparseRows = .init(file)
+        if !sparse.devices.isEmpty { try sparse.compare(records(file), with: recorded) }
+        return try records(sparse.shortened() ?? file).map {
+            ($0.end.rawValue - (try #require($0.start)).rawValue) / 3_600
+        }
+    }
+
+    @Test("Sparse rows are as long as the recorded readings between them")
+    func sparseRows() throws {
+        #expect(try hours(of: ["03-05", "03-09"], amongHours: 24) == [24, 24])
+        #expect(try hours(of: ["03-13", "03-09", "03-05"], amongHours: 24) == [24, 24, 24])
+        #expect(try hours(of: ["03-01 10:00", "03-01 13:00"], amongHours: 1) == [1, 1])
+        #expect(try hours(of: ["03-01", "03-04"], amongHours: 2) == [24, 24])
+        #expect(try hours(of: ["03-05", "03-09"], amongHours: 96) == [96, 96])
+    }
+
+    @Test("Rows a usual length apart are a question over shorter readings, unless they are totals")
+    func sparseOrTotals() throws {
+        for times in [["03-05", "03-12"], ["03-01", "04-01"], ["03-31", "04-30"]] {
+            let error: IntakeError? = #expect(throws: IntakeError.self) {
+                try hours(of: times, amongHours: 24)
+            }
+            #expect(error?.code == "intake.open-question")
+            #expect(error?.problem.answers.first == ReadAnswer(.interval, "86400"))
+        }
+        #expect(try hours(of: ["03-01", "04-01"], wattHours: 2_400, amongHours: 24) == [744, 720])
+        #expect(try hours(of: ["03-01", "03-02"], amongHours: 1) == [24, 24])
+        #expect(try hours(of: ["03-01 10:00", "03-01 11:00"], amongHours: 1) == [1, 1])
+    }
+
     @Test("Joules in a cell are never generation", arguments: ["Yield", "Yield (kWh)"])
     func joules(name: String) {
         let text = "Date,\(name)\n2026-01-01,3.6 GJ"

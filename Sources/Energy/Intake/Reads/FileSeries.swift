@@ -55,6 +55,8 @@ package struct FileSeries: Sendable {
     /// The number of devices whose first row comes before this one's.
     package func position(of id: ExternalID) -> Int? { devices.firstIndex(of: id) }
 
+    func survey(of id: ExternalID) -> SeriesSurvey? { position(of: id).map { self[$0] } }
+
     func quirks(of id: ExternalID) -> Quirks? {
         quirks.isEmpty ? nil : position(of: id).flatMap { quirks[$0] }
     }

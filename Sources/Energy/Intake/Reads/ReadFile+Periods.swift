@@ -36,11 +36,15 @@ extension ReadFile {
         if let interval = reader.options.intervalSeconds { return .seconds(Int(interval)) }
         if time.precision == .month { return .months(1) }
         let usual = reader.options.usualSeconds[device].map { Step.seconds(Int($0)) }
-        let own = lengths.isEmpty ? nil : series.position(of: device).flatMap { lengths[$0] }
+        let own: Spacing.Lengths? = lengths(of: device)
         // Distances between midnights were measured on the wall clock.
         let isDaily = time.isMidnight && own?.common.seconds ?? 0 >= SeriesShape.longRow
         let place = isDaily ? time.wallSeconds : time.axis
         return own?.step(at: place, isEnd: isEnd) ?? usual ?? commonStep ?? .day
+    }
+
+    func lengths(of device: ExternalID) -> Spacing.Lengths? {
+        lengths.isEmpty ? nil : series.position(of: device).flatMap { lengths[$0] }
     }
 
     /// Whether no single number of seconds gives the periods.

@@ -316,7 +316,12 @@ package struct ReadFile: Sendable {
         guard !columns.hasWindows else { return }
         let hasPower = columns.hasPower
         var counts: [Step: Int] = [:]
-        for survey in series.values {
+        for (id, survey) in series.all {
+            if let step = options.recordedSteps[id] {
+                lengths.append(.even(step))
+                counts[step, default: 0] += survey.rows
+                continue
+            }
             lengths.append(survey.spacing.lengths(isStrict: hasPower))
             if let step = survey.spacing.common { counts[step, default: 0] += survey.rows }
         }

@@ -93,6 +93,8 @@ package struct ReadOptions: Sendable {
     package var intervalSeconds: UInt64?
     /// Length of the windows that devices had before, in seconds: that of a row alone.
     package var usualSeconds: [ExternalID: UInt64] = [:]
+    /// The lengths that ``SparseRows`` found, which overrule the distances between rows.
+    var recordedSteps: [ExternalID: Step] = [:]
     /// The zone of times without offset, where the row itself names none.
     package var timeZone = Zone.assumedUTC
     /// The kind of rows that name none; else what the values and the device's registration show.

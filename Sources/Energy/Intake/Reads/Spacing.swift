@@ -122,6 +122,9 @@ struct Spacing: Sendable {
     /// The shortest distance between two rows.
     var shortest: Step? { runs.map(\.step).min { $0.seconds < $1.seconds } }
 
+    /// Whether this distance occurs too often in a row to be a few equal holes.
+    func hasLongRun(of step: Step) -> Bool { runs.contains { $0.step == step && $0.count >= 6 } }
+
     /// The length that most rows have; nil for a single row.
     var common: Step? {
         guard runs.count > 1 else { return runs.first?.step }
@@ -209,7 +212,16 @@ struct Spacing: Sendable {
         fileprivate var after: [Int: Step] = [:]
         fileprivate var before: [Int: Step] = [:]
 
+        static func even(_ step: Step) -> Lengths {
+            Lengths(common: step, firstTime: nil, changes: [])
+        }
+
         var isEven: Bool { changes.isEmpty && after.isEmpty }
+
+        var longest: Step {
+            let all: [Step] = changes.map(\.step) + Array(after.values)
+            return all.reduce(common) { $1.seconds > $0.seconds ? $1 : $0 }
+        }
 
         /// - Parameter isEnd: whether the row's time is the end of its window.
         func step(at time: Int, isEnd: Bool) -> Step {

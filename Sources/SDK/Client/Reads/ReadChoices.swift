@@ -105,14 +105,15 @@ package struct ReadChoices: Codable, Equatable, Sendable {
 
 extension RecordedReads {
     /// Reads what a file is. Columns that bear the names of the owner's devices are theirs, and a
-    /// device's only row is as long as its last one.
+    /// device's only row is as long as its last one. Sparse rows are as long as those between them.
     ///
     /// - Throws: ``Intake/IntakeError``, among others.
     package mutating func open(
         _ table: TableFile, _ options: ReadOptions
     ) async throws -> ReadFile {
         let file: ReadFile = try await read(table, options)
-        return try await inRecordedZone(file)
+        let zoned: ReadFile = try await inRecordedZone(file)
+        return try await withRecordedLengths(zoned)
     }
 
     private mutating func read(_ table: TableFile, _ options: ReadOptions) async throws -> ReadFile
