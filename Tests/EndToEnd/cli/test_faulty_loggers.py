@@ -4,6 +4,7 @@ DREC_LOGGER_RUNS sets the number of plants, and DREC_SEED draws other ones.
 """
 
 import collections
+import datetime
 import json
 import os
 import random
@@ -123,3 +124,49 @@ class FaultyLoggerTests(RunningNetwork):
 
     def test_counters_of_the_day(self):
         self.check("counter of the day")
+
+    def plant(self, name, place):
+        """A plant with a sound counter of the day."""
+        plant = Plant(name, place[0], "counter of the day", True, random.Random(name))
+        plant.rows = {hour: sum(plant.energy[hour - hour % 24:hour]) for hour in range(48)}
+        return plant
+
+    def summary(self, text, *options, code=0):
+        return self.rows("readings", "submit", self.write("part.csv", text), *options, *self.developer,
+                         code=code)["summary"][0]
+
+    def test_a_day_that_is_cut_is_recorded_once_in_any_order(self):
+        # The first two are cut at midnight in UTC. The last one's second file begins with a false 0.
+        for place, cut, is_utc in ((PLACES[7], 32, True), (PLACES[0], 38, True), (PLACES[4], 33, False)):
+            plants = [self.plant(f"cut {cut} {order}", place) for order in ("forwards", "backwards")]
+            self.register_fleet(plants, place)
+            if not is_utc:
+                plants[0].rows[cut] = 0
+
+            def lines(plant, hours, zone=datetime.timezone.utc if is_utc else plants[0].midnight.tzinfo):
+                return "".join(
+                    f"{plant.name},{(plant.midnight + datetime.timedelta(hours=hour)).astimezone(zone).isoformat()},"
+                    f"{plant.rows[hour]}\n" for hour in hours)
+
+            parts = [range(cut), range(cut, 48)]
+            files = [f"Device,Time,Yield today (Wh)\n{lines(plants[0], one)}{lines(plants[1], other)}"
+                     for one, other in (parts, parts[::-1])]
+            self.summary(files[0])
+            tried = self.summary(files[1], "--dry-run")
+            self.assertEqual(self.summary(files[1])["wattHours"], tried["wattHours"])
+            for text in files:
+                self.assertEqual(self.summary(text, "--replace")["wattHours"], 0)
+            for plant in plants:
+                self.assertEqual(sum(energy for _, energy in self.recorded(plant)), sum(plant.energy[:48]), plant.name)
+
+    def test_a_dry_run_states_what_is_recorded(self):
+        self.register_fleet([self.plant("tried", PLACES[4])], PLACES[4])
+        header = "deviceExternalId,timezone,type,unit,value,startDate,endDate\n"
+        counters = [f"tried,UTC,aggregate,Wh,{900_000 + 20_000 * day},,2025-03-0{day}T00:00:00Z\n"
+                    for day in range(1, 6)]
+        day = "tried,UTC,history,Wh,17000,2025-02-01T00:00:00Z,2025-02-02T00:00:00Z\n"
+        for lines, energy in ((counters[:3] + counters[1:2], 40_000), (counters[3:], 40_000), ([day, day], 17_000)):
+            tried, done = (self.summary(header + "".join(lines), *options) for options in (["--dry-run"], []))
+            self.assertEqual(done["wattHours"], energy)
+            for field in ("wattHours", "accepted", "known"):
+                self.assertEqual(tried[field], done[field], field)

@@ -125,6 +125,26 @@ struct CounterTests {
         #expect(try TestFiles.wattHours(text) == 21)
     }
 
+    @Test(
+        "A part of a day is a daily counter if its name says so",
+        arguments: [[95, 115, 130, 139, 143, 144], [143, 144, 144]])
+    func partOfDay(values: [Int]) throws {
+        let lines: String = values.enumerated().map { "2026-01-01 \($0 + 13):00,\($1)\n" }.joined()
+        let items: [ReadRows.Item] = try TestFiles.reads(
+            "Time,Yield today (Wh)\n" + lines, ReadOptions(deviceExternalID: ExternalID("d")))
+        #expect(items.first?.value?.dayValue == .first)
+        #expect(items.dropFirst().compactMap(\.value?.dayValue).count == values.count - 1)
+    }
+
+    @Test("A repeated row adds nothing to a file's energy", arguments: [0, 2])
+    func repeatedRow(index: Int) throws {
+        let lines: [String] = ["2026-03-10,21\n", "2026-03-11,25\n", "2026-03-12,22\n"]
+        let text: String = "Date,Yield (Wh)\n" + lines.joined() + lines[index]
+        let file: ReadFile = try .init(
+            TableFile(bytes: Array(text.utf8)), ReadOptions(deviceExternalID: ExternalID("d")))
+        #expect(file.series.values.map { $0.energy(file.kind).rawValue } == [68])
+    }
+
     @Test("A dip of a month's counter is no restart either")
     func monthlyDip() throws {
         let values = (20...31).map { $0 == 25 ? 0 : $0 * 10 } + (1...9).map { $0 * 10 }

@@ -57,7 +57,7 @@ extension ReadQuestion {
         "Export the device's generation instead, in Wh or kWh.")
 
     private static let rising = ImportProblem(
-        Phrase("The values only rise: say whether they are a counter or the energy of each row."),
+        Phrase("The values rise: say whether they are a counter or the energy of each row."),
         remedy: .set(.kind, to: "aggregate", "history"))
 
     private static func energy(_ uses: [ColumnUse], _ suggestion: [String]) -> ImportProblem {

@@ -24,6 +24,9 @@ package struct FileSeries: Sendable {
     private var latestPosition = 0
     /// By position; empty unless the values are counters that restart.
     var counted: [SeriesSurvey.Counted] = []
+    /// By position, for the devices that have any: see ``SeriesSurvey/repeated``.
+    var repeated: [Int: UInt128] = [:]
+    private(set) var mayRepeat: Bool = false
     /// Rows with a value, of all devices.
     package private(set) var rows = 0
     /// Whether no device has rows on both sides of another device's.
@@ -66,6 +69,7 @@ package struct FileSeries: Sendable {
             position < surveys.count
             ? surveys[position] : log.survey(chains[position - surveys.count])
         if !counted.isEmpty { survey.counted = counted[position] }
+        survey.repeated = repeated[position, default: 0]
         return survey
     }
 
@@ -104,6 +108,7 @@ package struct FileSeries: Sendable {
             if found != Quirks() { quirks[position] = distinct.insert(found).memberAfterInsert }
             if let likeness = survey.likeness { likenesses.append((likeness, position)) }
             isUnordered = isUnordered || survey.isUnordered
+            mayRepeat = mayRepeat || survey.mayRepeat
         }
         likenesses.sort {
             $0.likeness == $1.likeness

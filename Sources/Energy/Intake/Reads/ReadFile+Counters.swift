@@ -3,6 +3,9 @@ import Wire
 
 /// Tells counters from the energy of each row.
 extension ReadFile {
+    /// Most rows that are searched for repeats, which takes them all into memory.
+    private static let comparedRows: Int = 200_000
+
     mutating func findKind(_ options: ReadOptions) throws(IntakeError) {
         let names = columns.energies.map { ColumnName([columns.names[$0.column]]) }
         let isLifetime = names.allSatisfy(\.isLifetime)
@@ -18,9 +21,10 @@ extension ReadFile {
             if isLifetime, survey.shape.isSteady, survey.shape.rises > 0 {
                 votes[.counter, default: 0] += survey.rows
             } else if isOfDay, !columns.isConsumption, step.seconds < SeriesShape.longRow,
-                survey.shape.mostlyRises, survey.shape.kind(step: step) == .energy
+                survey.shape.isSteadyWithinDay && !isReading
+                    || survey.shape.mostlyRises && survey.shape.kind(step: step) == .energy
             {
-                // A winter's day is too short to tell by the length of the climb.
+                // A winter's day, or a part of a day, is too short to tell by the climb.
                 votes[.counterOfDay, default: 0] += survey.rows
             } else if let kind = survey.shape.kind(step: step),
                 kind != .energy || !mayBeCounter(survey, step, isReading: isReading || isLifetime)
@@ -130,6 +134,26 @@ extension ReadFile {
         }
         return isReading && shape.rises > 0
             || step.seconds >= SeriesShape.longRow && shape.isLikeCounter
+    }
+
+    /// Adds up the rows that repeat others, which are recorded only once.
+    mutating func countRepeats() throws(IntakeError) {
+        guard kind == .energy, series.mayRepeat, series.rows <= Self.comparedRows else { return }
+        var seen: Set<ReadRecord> = []
+        var repeated: [Int: UInt128] = [:]
+        var rows: ReadRows = try ReadRows(self, batchSize: 10_000)
+        while let batch = try rows.nextBatch() {
+            for case .success(let read) in batch where read.kind != .aggregate {
+                let content: ReadRecord = .init(
+                    line: 0, externalID: read.externalID, start: read.start, end: read.end,
+                    nanoWattHours: read.nanoWattHours, kind: read.kind)
+                guard !seen.insert(content).inserted,
+                    let position = series.position(of: read.externalID)
+                else { continue }
+                repeated[position, default: 0] &+= read.nanoWattHours.rawValue
+            }
+        }
+        series.repeated = repeated
     }
 
     /// Adds up the readings of counters that restart, so that summaries state what is recorded.

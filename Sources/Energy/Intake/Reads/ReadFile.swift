@@ -77,6 +77,7 @@ package struct ReadFile: Sendable {
         try findClosingTimes()
         try findLengths(options)
         try countRestartingCounters()
+        try countRepeats()
     }
 
     init(consumption found: ConsumptionColumns) throws(IntakeError) {

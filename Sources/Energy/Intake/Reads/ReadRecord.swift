@@ -11,6 +11,16 @@ package struct ReadRecord: Hashable, Sendable {
         let slot: Int
     }
 
+    /// What a value of a counter that restarts daily counts from.
+    package enum DayValue: Int, Sendable {
+        /// The value before it.
+        case step
+        /// Nothing in the file. The record has the whole value, since the file's midnight.
+        case first
+        /// The same, but the counter restarts before it rises, so it may show the day before.
+        case beforeRestart
+    }
+
     package var place: Place { Place(line: line, device: externalID, slot: slot) }
 
     /// Line in the file, from 1.
@@ -29,6 +39,13 @@ package struct ReadRecord: Hashable, Sendable {
     package var slot = 0
     /// Whether the start is that of the sender's previous value, and not its own statement.
     package var isStartInferred: Bool = false
+    /// Nil unless it comes from a counter that restarts daily.
+    package var dayValue: DayValue?
+
+    /// Whether the file alone cannot tell that this first value of a daily counter is new energy.
+    package var mayBeStale: Bool {
+        dayValue == .beforeRestart || dayValue == .first && start == end
+    }
 
     package init(
         line: Int, externalID: ExternalID, start: Timestamp?, end: Timestamp,

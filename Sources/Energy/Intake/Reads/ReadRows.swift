@@ -12,6 +12,7 @@ package struct ReadRows {
 
     private let file: ReadFile
     private let batchSize: Int
+    private let keepsStaleValues: Bool
     private var records: TableRecords
     private var waiting: ArraySlice<Item> = []
     /// The time of each device's last row, where clocks change.
@@ -35,11 +36,16 @@ package struct ReadRows {
     /// Wh to which the values read so far are rounded: 1, 10, 100 or 1000.
     package var stepWattHours: UInt64 { (9..<max(9, lastDigit)).reduce(1) { step, _ in step * 10 } }
 
-    /// - Parameter batchSize: most rows and problems in a batch, at least 1.
-    package init(_ file: ReadFile, batchSize: Int) throws(IntakeError) {
+    /// - Parameters:
+    ///   - batchSize: most rows and problems in a batch, at least 1.
+    ///   - keepsStaleValues: for a caller that knows the plant: see ``ReadRecord/mayBeStale``.
+    package init(_ file: ReadFile, batchSize: Int, keepsStaleValues: Bool = false)
+        throws(IntakeError)
+    {
         precondition(batchSize >= 1, "a batch holds at least one row")
         self.file = file
         self.batchSize = batchSize
+        self.keepsStaleValues = keepsStaleValues
         records = try file.table.records()
         if file.isSorted { try sort() }
     }
@@ -311,13 +317,13 @@ package struct ReadRows {
                 if let time = counter.carriedOver { carriedOver.insert(key(time)) }
                 let from = gain > 0 && (gain < shown || start == moment) ? last : max(last, start)
                 guard from < moment else { return nil }
-                return NanoWattHours(gain).map { value.read(from, moment, $0) }
+                return NanoWattHours(gain).map { value.read(from, moment, $0, as: .step) }
             }
         }
+        let fallsNext: Bool =
+            file.series.quirks(of: value.device)?.staleDays.contains(stamp.dayNumber) == true
         // At midnight itself a counter may show the day before still.
-        let isStale =
-            start >= moment
-            || file.series.quirks(of: value.device)?.staleDays.contains(stamp.dayNumber) == true
+        let isStale: Bool = start >= moment || fallsNext
         dayCounters[value.device] = DayCounter(shown, at: now, isStale: isStale)
         guard !file.carriedOver.contains(key(now)) else {
             throw RowProblem(
@@ -326,7 +332,9 @@ package struct ReadRows {
                     "the counter missed its restart: the energy from {start} to {end} is left out",
                     ["start": start, "end": moment]))
         }
-        return isStale ? nil : value.read(start, moment, value.energy)
+        guard !isStale || keepsStaleValues && shown > 0 else { return nil }
+        return value.read(
+            min(start, moment), moment, value.energy, as: fallsNext ? .beforeRestart : .first)
     }
 
     private func moment(
@@ -345,13 +353,16 @@ package struct ReadRows {
 }
 
 extension RowReader.Value {
-    fileprivate func read(_ start: Timestamp?, _ end: Timestamp, _ energy: NanoWattHours)
-        -> ReadRecord
-    {
+    fileprivate func read(
+        _ start: Timestamp?, _ end: Timestamp, _ energy: NanoWattHours,
+        as dayValue: ReadRecord.DayValue? = nil
+    ) -> ReadRecord {
         // A counter that starts again each day is no counter to the ledger.
         let isTold = kind != nil && kind != .aggregate
-        return ReadRecord(
+        var record: ReadRecord = .init(
             line: line, externalID: device, start: start, end: end, nanoWattHours: energy,
             kind: isTold ? kind ?? .history : .history, isKindTold: isTold)
+        record.dayValue = dayValue
+        return record
     }
 }

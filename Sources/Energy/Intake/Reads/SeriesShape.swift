@@ -117,6 +117,8 @@ struct SeriesShape: Sendable {
 
     var mostlyRises: Bool { rises >= 3 && falls * 3 <= rises && resets * 2 <= rises }
 
+    var isSteadyWithinDay: Bool { isSteady && largest > 0 && latest - earliest < Step.day.seconds }
+
     var isOneDayFromNearZero: Bool {
         rises > 0 && latest - earliest < Step.day.seconds && smallestAboveZero <= largest / 2
     }

@@ -20,6 +20,10 @@ package struct SeriesSurvey: Sendable {
     private(set) var edges = TimeEdges()
     /// The readings of a counter that restarts. Only rows in order of time show them.
     var counted = Counted()
+    /// The energy of rows that repeat others, in 10⁻⁹ Wh.
+    var repeated: UInt128 = 0
+    /// Whether a row's time lies among those of the rows before it.
+    private(set) var mayRepeat: Bool = false
 
     /// A sum of readings, in 10⁻⁹ Wh.
     struct Counted {
@@ -100,6 +104,7 @@ package struct SeriesSurvey: Sendable {
             digest &+= SeriesSurvey.mixed(UInt64(bitPattern: Int64(axis)), UInt64(clamping: value))
         }
         if end == nil { edges.add(time) }
+        if value > 0, first <= axis, axis <= last { mayRepeat = true }
         first = min(first, axis)
         last = max(last, axis)
         if let end { self.end = max(self.end, end) }
@@ -221,7 +226,7 @@ package struct SeriesSurvey: Sendable {
     /// The energy that the rows stand for.
     package func energy(_ kind: ValueKind) -> WattHours {
         switch kind {
-        case .energy: whole(sum)
+        case .energy: whole(sum - min(sum, repeated))
         case .counter: whole(gain &+ (beginsAsleep ? 0 : firstJump ?? 0))
         case .counterOfDay, .counterOfMonth, .counterOfYear: whole(counted.total)
         }

@@ -76,7 +76,7 @@ struct IssueCommand: AsyncParsableCommand {
         var rows: [UInt64: ReadRow] = [:]
         for file in files {
             var reads = try ReadRows(
-                try await reading.open(file, &recorded), batchSize: 5_000)
+                try await reading.open(file, &recorded), batchSize: 5_000, keepsStaleValues: true)
             while let batch = try reads.nextBatch() {
                 recorded.forgetDevices()
                 try await recorded.resolve(batch.compactMap { try? $0.get().externalID })
@@ -84,6 +84,7 @@ struct IssueCommand: AsyncParsableCommand {
                 for case .success(let record) in batch where record.start != nil {
                     if let placed = try await recorded.placed(record) { records.append(placed) }
                 }
+                records = try await recorded.placeFirstValues(among: records).records
                 for (_, match) in try await recorded.find(records) where match.isSame {
                     guard let read = match.read, read.entry == entry else { continue }
                     rows[read.place] = read.row

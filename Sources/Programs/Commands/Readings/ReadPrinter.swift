@@ -4,6 +4,7 @@ import Ledger
 import LedgerSchema
 import Localization
 import Primitives
+import Wire
 
 /// Prints the results of an import of readings.
 struct ReadPrinter: RowPrinter {
@@ -13,7 +14,9 @@ struct ReadPrinter: RowPrinter {
         switch event {
         case .reading(let read, let status, let entry): show(read, status, entry)
         case .known(let record, let entry):
-            let place = entry.map { "entry \($0)" } ?? "as the counter's value"
+            let unlisted: String =
+                record.kind == .aggregate ? "as the counter's value" : "by an earlier line"
+            let place = entry.map { "entry \($0)" } ?? unlisted
             row(
                 "line \(record.line)  \(record.externalID)  already recorded  \(place)",
                 [
@@ -161,7 +164,7 @@ struct ReadPrinter: RowPrinter {
                 + "Send their papers with: drec document send"
         }
         for number in totals.pausingRecalls.map(\.rawValue) {
-            text += "\nA recall pauses some of your devices. See: drec recall show \(number)"
+            text += "\nRecall \(number) pauses some of your devices. See: drec recall list"
         }
         if !replaces, totals.hasReplaceable {
             text += "\n--replace records rows in place of others of the same time"

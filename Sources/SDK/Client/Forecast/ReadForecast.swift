@@ -55,7 +55,7 @@ package struct ReadForecast {
             recorded: recorded,
             plan: ReadImport.Plan(isDryRun: true, replaces: replaces), carries: nil)
         importer.sentPath = carries
-        var rows = try ReadRows(file, batchSize: Self.rowLimit)
+        var rows = try ReadRows(file, batchSize: Self.rowLimit, keepsStaleValues: true)
         let items = try rows.nextBatch() ?? []
         var isComplete = items.count < Self.rowLimit
         for case .failure(let problem) in items {
@@ -125,7 +125,8 @@ package struct ReadForecast {
             default: break
             }
         }
-        for record in batch {
+        // A daily counter's first value may be no reading at all.
+        for record in batch where record.dayValue == nil || outcomes[record.place] != nil {
             // A counter at which a correction starts has no event of its own.
             let outcome = outcomes[record.place] ?? .corrected
             let same = copies[ReadImport.Content(record)] ?? []

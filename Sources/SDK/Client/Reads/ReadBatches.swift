@@ -27,7 +27,7 @@ struct ReadBatches {
     init(_ file: ReadFile, size: Int, sortedBy numbers: [UInt64]? = nil) throws {
         self.numbers = numbers
         (series, self.size) = (file.series, size)
-        rows = try ReadRows(file, batchSize: size)
+        rows = try ReadRows(file, batchSize: size, keepsStaleValues: true)
         let isSorted: Bool = file.isByDevice && numbers == nil
         table = isSorted || file.rowCount <= size ? nil : try ReadingTable()
     }

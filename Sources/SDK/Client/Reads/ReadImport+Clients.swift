@@ -59,7 +59,7 @@ extension ReadImport {
     }
 
     /// Reports a row that the node's dry run would wrongly accept.
-    private mutating func admits(_ record: Intake.ReadRecord) async throws -> Bool {
+    mutating func admits(_ record: Intake.ReadRecord) async throws -> Bool {
         if let until = try await recorded.device(record.externalID)?.meterClaimedUntil,
             record.start ?? record.end < until
         {

@@ -16,7 +16,7 @@ extension ReadImport {
     ]
 
     /// Stands for a last counter of the ledger that has a wrong time. Nothing counts from it.
-    private static let movedBaseline: Counter = .init(time: Timestamp(0), wattHours: 0)
+    static let movedBaseline: Counter = .init(time: Timestamp(0), wattHours: 0)
 
     /// Refusals of a counter's value.
     static let jumps: Set<RefusalCode?> = [
@@ -309,7 +309,7 @@ extension ReadImport {
 
     /// The counter that the ledger counts from. It names the time when it refuses an earlier one,
     /// and the value when it refuses a later 0.
-    private func baselines(of counters: [Intake.ReadRecord]) async throws -> [ExternalID: Counter] {
+    func baselines(of counters: [Intake.ReadRecord]) async throws -> [ExternalID: Counter] {
         var found: [ExternalID: Counter] = [:]
         let moved: [DeviceID: [Counter]] = try await movedBaselines(of: counters)
         let latest = ReadImport.byDevice(counters).compactMap { $0.max { $0.end < $1.end } }

@@ -14,7 +14,7 @@ extension ReadImport {
                 "would correct \(old.count.counted("reading")) of "
                     + "\(energy.thousandth) kWh and freeze their D-RECs until that is issued"
             )
-            return report.permit(whole(replacements.flatMap(\.records)).reads)
+            return try await permit(whole(replacements.flatMap(\.records)).reads)
         }
         let evidence = try await VerifiedReads(entry, signer.client)
         var action = ProtoSubmitEvidence()

@@ -58,7 +58,7 @@ extension ReadImport {
                         change.isHeld = !held.isEmpty
                         report.notify(.replaceable(change, by: one.records))
                     }
-                    report.permit(reads, losing: lost ?? 0)
+                    try await permit(reads, losing: lost ?? 0)
                 } else if try await recorded.hasRules7() {
                     try await submit(part, replacing: replaced, mayBeHeld: !held.isEmpty)
                 } else {

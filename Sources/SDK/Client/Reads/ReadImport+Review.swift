@@ -77,7 +77,7 @@ extension ReadImport {
             if let refusal = refusals[index] {
                 aside.refuse(read.record, RefusedRow(read.record, final[index] ?? refusal), &report)
             } else {
-                report.permit([read])
+                try await permit([read])
             }
         }
     }
@@ -97,7 +97,7 @@ extension ReadImport {
     /// Attestors compare each device's readings with their own.
     mutating func submitEvidence(_ aside: inout SetAside) async throws {
         if plan.isDryRun {
-            return report.permit(whole(aside.evidence).reads, as: .acceptableForAttestors)
+            return try await permit(whole(aside.evidence).reads, as: .acceptableForAttestors)
         }
         var devices = ReadImport.byDevice(aside.evidence)
         // A device's next part goes on from the fraction that the one before has left.

@@ -74,7 +74,20 @@ extension ReadImport {
                 ImportProblem(
                     Phrase("It repeats line {line}, which is refused.", ["line": String(line)])))
         }
-        try await submitAll(repeats.filter { lines[Content($0)] == nil })
+        // A dry run has recorded nothing, so the ledger would accept the copies too.
+        let places: Set<Intake.ReadRecord.Place> = .init(report.permitted.map(\.record.place))
+        let permitted: Set<Content> = .init(
+            distinct.filter { places.contains($0.place) }.map(Content.init))
+        var rest: [Intake.ReadRecord] = []
+        for record in repeats where lines[Content(record)] == nil {
+            if permitted.contains(Content(record)) {
+                report.recognise(
+                    record, .init(isSame: true, energy: record.nanoWattHours.wattHours, read: nil))
+            } else {
+                rest.append(record)
+            }
+        }
+        try await submitAll(rest)
     }
 
     /// The shifted rows of one device, with the readings that they repeat.

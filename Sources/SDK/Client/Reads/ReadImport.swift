@@ -63,6 +63,8 @@ package struct ReadImport: Sendable {
     var waiting: [AccountID: [Intake.ReadRecord]] = [:]
     /// The shift of each device's last row, which the next batch may continue.
     var shifts: [ExternalID: Int] = [:]
+    /// The Wh of each device's last counter in a dry run, which the ledger does not keep.
+    var permittedCounters: [ExternalID: UInt64] = [:]
 
     /// Waits for another import that uses the same carry file.
     ///
@@ -106,6 +108,10 @@ package struct ReadImport: Sendable {
     mutating func submit(_ items: [ReadRows.Item]) async throws {
         recorded.forgetDevices(exceptOf: Array(waiting.values.joined()))
         let known = try await ofKnownDevices(items)
+        if !permittedCounters.isEmpty {
+            let devices: Set<ExternalID> = .init(known.map(\.externalID))
+            permittedCounters = permittedCounters.filter { devices.contains($0.key) }
+        }
         for (owner, records) in byOwner(known) {
             try await submit(records, of: owner, isLast: false)
         }
@@ -125,8 +131,10 @@ package struct ReadImport: Sendable {
         let earlier = report.entriesUnderReview.count
         let ends = deltaEnds(in: records)
         let (distinct, repeated) = ReadImport.apart(try await withStarts(records, ends))
-        let unshifted: [Intake.ReadRecord] = try await withoutShifted(distinct)
-        try await submitAll(try await withoutCorrections(unshifted, isLast: isLast))
+        let unshifted: [Intake.ReadRecord] = try await withoutShifted(
+            distinct.filter { !$0.mayBeStale })
+        let new: [Intake.ReadRecord] = try await continuingDays(unshifted, of: distinct)
+        try await submitAll(try await withoutCorrections(new, isLast: isLast))
         try await submitRepeats(repeated, of: distinct, unshifted: unshifted)
         try await settle(ends)
         try await countKnownThatWait()
@@ -186,7 +194,7 @@ package struct ReadImport: Sendable {
             let (whole, carries) = whole(records)
             if plan.isDryRun {
                 aside.permitted += records
-                return report.permit(whole)
+                return try await permit(whole)
             }
             var action = ProtoSubmitReads()
             action.deferMint = plan.isDeferred
@@ -203,6 +211,30 @@ package struct ReadImport: Sendable {
             }
         }
         throw ClientFailure.refused(Phrase("The same rows were refused again and again."))
+    }
+
+    /// Reports rows that a dry run did not refuse. A counter brings only its rise.
+    mutating func permit(
+        _ reads: [WholeRead], as status: ReadEvent.Status = .acceptable, losing lost: UInt64 = 0
+    ) async throws {
+        let opening: [Intake.ReadRecord] = reads.map(\.record).filter {
+            $0.kind == .aggregate && permittedCounters[$0.externalID] == nil
+        }
+        for (id, counter) in try await baselines(of: opening) where counter != Self.movedBaseline {
+            permittedCounters[id] = counter.wattHours
+        }
+        var energy: UInt64 = 0
+        for read in reads {
+            let value: UInt64 = read.wattHours.rawValue
+            guard read.record.kind == .aggregate else {
+                energy &+= value
+                continue
+            }
+            let last: UInt64 = permittedCounters[read.record.externalID, default: value]
+            energy &+= value - min(value, last)
+            permittedCounters[read.record.externalID] = max(value, last)
+        }
+        report.permit(reads, wattHours: energy, as: status, losing: lost)
     }
 
     /// A reading regardless of its line.

@@ -67,12 +67,12 @@ struct ReadReport {
     ///
     /// - Parameter lost: the Wh of other readings that would go with those that they replace.
     mutating func permit(
-        _ reads: [WholeRead], as status: ReadEvent.Status = .acceptable, losing lost: UInt64 = 0
+        _ reads: [WholeRead], wattHours: UInt64, as status: ReadEvent.Status, losing lost: UInt64
     ) {
         totals.lostWattHours &+= lost
         permitted += reads
         totals.accepted += reads.count
-        totals.wattHours = reads.reduce(totals.wattHours) { $0 &+ $1.wattHours.rawValue }
+        totals.wattHours &+= wattHours
         if !isQuiet { add(reads, status, entry: nil) }
     }
 

@@ -17,7 +17,7 @@ struct ReadingTable {
     }
 
     private static let columns =
-        "device, end, rowid, start, line, slot, name, client, wh, nano, kind"
+        "device, end, rowid, start, line, slot, name, client, wh, nano, kind, dayValue"
 
     private let queue: DatabaseQueue
 
@@ -28,7 +28,7 @@ struct ReadingTable {
                 sql: """
                     PRAGMA journal_mode = OFF;
                     CREATE TABLE reading (
-                        device, end, start, line, slot, name, client, wh, nano, kind)
+                        device, end, start, line, slot, name, client, wh, nano, kind, dayValue)
                     """)
         }
     }
@@ -37,7 +37,7 @@ struct ReadingTable {
     func add(_ readings: [(device: Int64, record: Intake.ReadRecord)]) throws {
         try access { db in
             let insert = try db.cachedStatement(
-                sql: "INSERT INTO reading VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
+                sql: "INSERT INTO reading VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
             try db.inTransaction {
                 for (device, record) in readings {
                     let (whole, fraction) = record.nanoWattHours.rawValue.quotientAndRemainder(
@@ -48,6 +48,7 @@ struct ReadingTable {
                         record.externalID.text, record.externalID.client,
                         Int64(truncatingIfNeeded: whole), Int64(fraction),
                         record.isKindTold ? record.kind.rawValue : -record.kind.rawValue,
+                        record.dayValue?.rawValue,
                     ])
                     try insert.execute()
                 }
@@ -115,6 +116,7 @@ struct ReadingTable {
             end: Timestamp(row[1] as UInt64), nanoWattHours: energy,
             kind: ProtoReadKind(rawValue: abs(kind)) ?? .unspecified, isKindTold: kind > 0)
         record.slot = row[5]
+        record.dayValue = (row[11] as Int?).flatMap { Intake.ReadRecord.DayValue(rawValue: $0) }
         return record
     }
 
