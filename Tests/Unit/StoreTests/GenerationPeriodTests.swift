@@ -15,7 +15,7 @@ struct GenerationPeriodTests {
     /// Ten weeks of one device, a late reading of the other, and a withdrawn reading.
     private func chain(_ directory: Directory, seed: UInt64) throws -> StoredChain {
         var random = SmallRandom(seed: seed)
-        var network = SampleNetwork()
+        var network = SampleNetwork { $0.rules = 7 }
         var chain = try StoredChain(path: directory.file(), genesis: network.genesis)
         try chain.make(network.settling())
         let first = SampleNetwork.history(1, "2021-01-10", 1)
