@@ -95,7 +95,7 @@ package struct DRECNode: Sendable {
         follower = peering.flatMap { peering in
             guard isTold else { return nil }
             return ProfileFollower(
-                network: genesis.hash, exchange: exchange, questions: questions,
+                exchange: exchange, questions: questions, backlog: mailbox.backlog,
                 peering: peering, audience: audience, pauseMilliseconds: pause, logger: logger)
         }
         erasures = peering.map {
@@ -146,6 +146,7 @@ package struct DRECNode: Sendable {
         var configuration = PeeringConfiguration(
             network: genesis.hash, key: peers.tlsKey, listen: peers.listen,
             members: directory.members, observers: peers.observers)
+        configuration.ownObservers = reception.audience.readers
         configuration.limits = peers.limits
         configuration.program = ProgramVersion(version).description
         return try PeeringService(

@@ -11,6 +11,9 @@ package struct PeeringConfiguration: Sendable {
     /// The authorities; the node's own entry is left out of dialling.
     package var members: [Peer]
     package var observers: ObserverPolicy
+    /// The member's own observers. They send profiles, so their messages may be as long as an
+    /// authority's.
+    package var ownObservers: Set<PublicKey> = []
     package var limits = PeeringLimits()
     /// What the node runs, as its certificate tells the others; at most 64 bytes are heard.
     package var program = ""

@@ -12,9 +12,9 @@ package enum FrameLimits {
     package static let blockRun = 16 * 1_024 * 1_024
     /// Any other message, and all of the votes' lane.
     package static let message = 64 * 1_024
-    /// From an authority.
+    /// From an authority, or from the member's own observer.
     package static let fromAuthority = blockRun
-    /// From an observer, which sends questions and transactions.
+    /// From any other observer, which sends questions and transactions.
     package static let fromObserver = transaction + message
 }
 

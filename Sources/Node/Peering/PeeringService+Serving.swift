@@ -50,7 +50,8 @@ extension PeeringService {
         }
         if !link.isDialed {
             // In this order on the event loop: nothing comes before the other side has the hello.
-            let limit = role == .authority ? FrameLimits.fromAuthority : FrameLimits.fromObserver
+            let isMember: Bool = role == .authority || configuration.ownObservers.contains(key)
+            let limit = isMember ? FrameLimits.fromAuthority : FrameLimits.fromObserver
             link.channel.triggerUserOutboundEvent(LinkCommand.open(limit: limit), promise: nil)
             link.write(.hello(hello))
         }

@@ -259,7 +259,12 @@ class AccountTests(RunningNetwork):
         self.drec(*profile, "erase", "--root", first, *owner, says="erased")
         self.drec(*profile, "upload", saved, code=REFUSED, says="erased")
         self.drec(*profile, "show", account, *owner, says="contact: other")
-        self.drec(*profile, "erase", *owner)
+        second = self.path("second.json")
+        self.drec(*profile, "commit", "contact=second", "--save", second, *owner)
+        self.drec(*profile, "commit", "contact=third", *owner)
+        latest = self.json("account", "show", account)["profileRoot"]
+        self.assertEqual(self.json(*profile, "erase", *owner), {"root": latest, "status": "erased"})
+        self.drec(*profile, "upload", second, code=REFUSED, says="erased")
         self.drec(*profile, "show", account, *owner, code=REFUSED, says="erased")
         self.drec(*profile, "withdraw", *owner)
         self.assertIsNone(self.json("account", "show", account)["profileRoot"])

@@ -121,9 +121,13 @@ class DeviceTests(RunningNetwork):
         profile = ["device", "profile"]
         shown = self.json(*profile, "show", device, *self.developer)
         self.assertIn(["externalId", "with profile"], [field[1:] for field in shown["fields"]])
+        registered = self.write("registered-profile.json", self.drec(*profile, "show", device, *self.developer,
+                                                                     "--json").stdout)
+        self.drec(*profile, "upload", registered)
         self.drec(*profile, "commit", device, "story=new", *self.delegate)
         self.drec(*profile, "show", device, *self.developer, says="story: new")
         self.drec(*profile, "erase", device, *self.developer)
+        self.drec(*profile, "upload", registered, code=REFUSED, says="erased")
         self.drec(*profile, "show", device, *self.developer, code=REFUSED)
         self.drec(*profile, "withdraw", device, *self.developer)
         self.drec(*profile, "show", device, *self.developer, code=REFUSED, says="no profile")

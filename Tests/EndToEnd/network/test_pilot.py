@@ -182,9 +182,13 @@ class Pilot(Consortium):
 
         for service in self.south.services:
             service.drec(page("node backup", service))
+        # The backups lack this profile, so it comes back only if it has left the member.
+        self.act(self.south.observer, "account profile commit contact=Kisumu" + self.seller)
+        profile = f"account profile show {self.seller.split()[-1]}" + self.seller
         self.a_sale_crosses_members(self.first.observer, 800)
         # Reading the sale at the buyer's member stores its invoice there.
         self.act(self.first.observer, f"sale show {max(self.sold, key=int)}" + self.buyer)
+        poll("the profile leaves the member", lambda: self.first.authority.drec(profile, None).returncode == 0)
         for service in self.south.services:
             service.kill()
             shutil.rmtree(service.home)
@@ -201,6 +205,7 @@ class Pilot(Consortium):
         self.await_seats(4)
         self.a_sale_crosses_members(self.first.observer, 200)
         self.south.observer.await_troubles()
+        poll("the profile comes back", lambda: self.south.observer.drec(profile, None).returncode == 0)
         assert Client(self.south.port + 2).ask("POST", "/my/login", {"login": "sam", "password": PASSWORD})[0] == 303
 
     def the_buyer_reports(self):

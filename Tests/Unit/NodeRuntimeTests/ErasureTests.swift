@@ -3,6 +3,7 @@ import Gateway
 import Ledger
 import NodeRuntime
 import OffChainStore
+import Peering
 import Primitives
 import SampleNetworks
 import SwiftProtobuf
@@ -81,7 +82,88 @@ extension NodeSuites {
             // What a member's observer was told goes to all members by way of its own.
             try await Self.erase(later.root, at: network["own"], in: sample.network)
             #expect(try await Self.all(members, of: network, have: later.root, false))
+            try await Self.checkObserverAlone(network, &sample)
+            try await Self.checkRemovedKey(network, &sample)
             try await network.stopAll()
+        }
+
+        private static func commit(
+            _ profile: Profile, in network: RunningNetwork, _ sample: inout SampleNetwork
+        ) async throws {
+            let action: Action = .commitProfile(.with { $0.root = Data(profile.root.bytes) })
+            _ = try await network["own"].gateway.submit(
+                sample.signed(action, as: SampleNetwork.developer, by: "developer"))
+            try await network["own"].gateway.storeProfiles([profile.json.canonicalBytes])
+        }
+
+        /// Profiles that only the observer was given, and an order that it could not pass on.
+        private static func checkObserverAlone(
+            _ network: RunningNetwork, _ sample: inout SampleNetwork
+        ) async throws {
+            // Longer than a message of any other observer.
+            let fields: [Profile.Field] = (0..<200).map { number in
+                .init(
+                    name: "field\(number)", value: String(repeating: "x", count: 2_000),
+                    salt: Array(repeating: 1, count: 16))
+            }
+            let long: Profile = try #require(Profile(fields: fields))
+            let short: Profile = try profile("short")
+            for profile in [long, short] {
+                try await commit(profile, in: network, &sample)
+                #expect(try await all(four, of: network, have: profile.root, true))
+            }
+            let audience: ProfileAudience = .init(source: key("east tls").publicKey)
+            try await network.stop("own")
+            let registry: ProfileStore = try .init(path: network.directory(of: "own").registry)
+            let owner: SigningKey = key("developer")
+            let signature: Signature = owner.sign(
+                .profileErasure, sample.network.bytes + short.root.bytes)
+            try await registry.erase([
+                .init(root: short.root, key: owner.publicKey, signature: signature)
+            ])
+            try registry.close()
+            try await network.start("own", isObserver: true, audience: audience)
+            #expect(try await all(four, of: network, have: short.root, false))
+        }
+
+        /// One authority misses an order and the removal of its key.
+        private static func checkRemovedKey(
+            _ network: RunningNetwork, _ sample: inout SampleNetwork
+        ) async throws {
+            let held: Profile = try profile("held")
+            let missed: Profile = try profile("missed")
+            try await commit(held, in: network, &sample)
+            #expect(try await all(four, of: network, have: held.root, true))
+            try await network.stop("west")
+            try await commit(missed, in: network, &sample)
+            for root in [held.root, missed.root] {
+                try await erase(root, at: network["own"], in: sample.network)
+            }
+            let change: ProtoChangeKeys = .with {
+                $0.add = [
+                    .with {
+                        $0.publicKey = Data(key("heir").publicKey.bytes)
+                        $0.roles = KeyRoles.admin.rawValue
+                    }
+                ]
+                $0.remove = [Data(key("developer").publicKey.bytes)]
+            }
+            _ = try await network["own"].gateway.submit(
+                sample.signed(
+                    .changeKeys(change), as: SampleNetwork.developer, by: "developer", "heir"))
+            let hash: Digest = sample.network
+            let refusal: GatewayError? = await gatewayError {
+                try await erase(held.root, at: network["own"], in: hash)
+            }
+            #expect(refusal != nil)
+            try await network.start("west")
+            let west: RunningNetwork.Member = try network["west"]
+            let isObeyed: Bool = try await eventually {
+                try await west.profiles.unordered(among: [held.root, missed.root]).isEmpty
+            }
+            #expect(isObeyed)
+            #expect(try await west.profiles.profile(root: held.root) == nil)
+            #expect(west.node.peering?.peers.allSatisfy { $0.bannedMilliseconds == 0 } == true)
         }
 
         private static func erase(

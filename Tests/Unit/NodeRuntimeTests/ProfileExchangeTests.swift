@@ -20,6 +20,8 @@ struct ProfileExchangeTests {
         let store: ChainStore
         let profiles: ProfileStore
         let exchange: ProfileExchange
+        private var sample: SampleNetwork = .init()
+        private var chain: StoredReplica
 
         init() throws {
             path = NSTemporaryDirectory() + "drec-exchange-\(UUID().uuidString)"
@@ -27,30 +29,50 @@ struct ProfileExchangeTests {
                 atPath: path, withIntermediateDirectories: true)
             profile = try Self.profile("one")
             other = try Self.profile("other")
-            var sample = SampleNetwork()
             store = try ChainStore(
-                path: path + "/chain.sqlite", genesis: sample.genesis, creating: true,
+                path: path + "/chain.sqlite", genesis: SampleNetwork().genesis, creating: true,
                 durable: false)
             profiles = try ProfileStore(path: path + "/registry.sqlite")
             exchange = ProfileExchange(network: network, store: store, profiles: profiles)
-            var chain = try StoredReplica(store, network: network)
-            let transactions = try [
+            chain = try StoredReplica(store, network: network)
+            try append([
                 sample.signed(
                     SampleNetwork.registration("developer", .developer), as: 1, by: "initiative",
                     "developer"),
                 sample.signed(
                     SampleNetwork.devices(named: ["one"], profile: profile.root),
                     as: SampleNetwork.developer, by: "developer"),
-            ].map { try sample.decoded($0) }
+            ])
+        }
+
+        /// Adds a block with an action of the developer's account.
+        func act(_ action: Action, by signer: String, _ newKey: String? = nil) throws {
+            let account: UInt64 = SampleNetwork.developer
+            guard let newKey else {
+                return try append([sample.signed(action, as: account, by: signer)])
+            }
+            try append([sample.signed(action, as: account, by: signer, newKey)])
+        }
+
+        static func adding(_ name: String, _ roles: KeyRoles) -> Action {
+            let grant: ProtoKeyGrant = .with {
+                $0.publicKey = Data(key(name).publicKey.bytes)
+                $0.roles = roles.rawValue
+            }
+            return .changeKeys(.with { $0.add = [grant] })
+        }
+
+        private func append(_ bytes: [Data]) throws {
+            let transactions = try bytes.map { try sample.decoded($0) }
             let made = try chain.make(
                 now: SampleNetwork.beginning,
-                finalise: { subject in
-                    let payload = subject.payload(network: sample.network)
+                finalise: { [network] subject in
+                    let payload = subject.payload(network: network)
                     return ProtoFinalization(
                         subject: subject,
                         signatures: [0: SampleNetwork.voteKey.sign(.finalize, payload)])
                 }, choose: { _ in transactions })
-            try #require(made.block?.transactions.count == 2)
+            try #require(made.block?.transactions.count == bytes.count)
         }
 
         deinit {
@@ -84,47 +106,43 @@ struct ProfileExchangeTests {
                 Data(from.profile.json.canonicalBytes), root: root))
         #expect(try await to.exchange.missing(since: .init()).roots == [root])
         let bytes = try #require(try await from.exchange.answer(to: root).answerBytes)
-        let answer = try ProfileMessage(answer: bytes, to: root)
-        #expect(try await to.exchange.take(answer) == .kept)
-        #expect(try await to.exchange.take(answer) == .kept)
+        #expect(try ProfileMessage(answer: bytes, to: root) == .profile(from.profile))
+        try await to.exchange.keep([from.profile])
+        try await to.exchange.keep([from.profile])
         #expect(try await to.exchange.answer(to: root) == .profile(from.profile))
         #expect(try await to.exchange.missing(since: .init()).roots.isEmpty)
-        #expect(try await to.exchange.take(.absent(root)) == .absent)
     }
 
     @Test("What nobody committed to is not kept")
     func notCommitted() async throws {
         let member = try Member()
-        let answer = ProfileMessage.profile(member.other)
-        #expect(try await member.exchange.take(answer) == .refused(.notCommitted))
+        try await member.exchange.keep([member.other, member.profile])
         #expect(try await member.profiles.profile(root: member.other.root) == nil)
-        // Not even when its root is claimed to be another one: the root is computed.
-        #expect(answer.root == member.other.root)
+        #expect(try await member.profiles.profile(root: member.profile.root) != nil)
     }
 
     @Test("An owner's order erases, a stranger's does not, and what is erased stays away")
     func erasing() async throws {
         let member = try Member()
         let root = member.profile.root
-        #expect(try await member.exchange.take(.profile(member.profile)) == .kept)
+        try await member.exchange.keep([member.profile])
         for name in ["stranger", "initiative", "buyer"] {
-            let order = ProfileMessage.erased(member.erasure(of: root, by: name))
-            #expect(try await member.exchange.take(order) == .refused(.notTheOwner))
+            #expect(try await !member.exchange.obeys(member.erasure(of: root, by: name)))
         }
         let good = member.erasure(of: root, by: "developer")
         let forged = ProfileErasure(
             root: root, key: good.key,
             signature: member.erasure(of: .zero, by: "developer").signature)
-        #expect(try await member.exchange.take(.erased(forged)) == .refused(.notTheOwner))
+        #expect(try await !member.exchange.obeys(forged))
         let uncommitted = member.erasure(of: member.other.root, by: "developer")
-        #expect(try await member.exchange.take(.erased(uncommitted)) == .refused(.notTheOwner))
+        #expect(try await !member.exchange.obeys(uncommitted))
         #expect(try await member.exchange.answer(to: root) == .profile(member.profile))
 
-        #expect(try await member.exchange.take(.erased(good)) == .erased)
+        #expect(try await member.exchange.obeys(good))
         #expect(try await member.profiles.profile(root: root) == nil)
         // Who asks for it is told that it is gone for good, and by whose word.
         #expect(try await member.exchange.answer(to: root) == .erased(good))
-        #expect(try await member.exchange.take(.profile(member.profile)) == .erased)
+        try await member.exchange.keep([member.profile])
         #expect(try await member.exchange.answer(to: root) == .erased(good))
         #expect(try await member.exchange.missing(since: .init()).roots.isEmpty)
     }
@@ -133,7 +151,7 @@ struct ProfileExchangeTests {
     func handedOn() async throws {
         let (from, to) = (try Member(), try Member())
         let root = from.profile.root
-        #expect(try await to.exchange.take(.profile(to.profile)) == .kept)
+        try await to.exchange.keep([to.profile])
         let good = from.erasure(of: root, by: "developer")
         let forged = ProfileErasure(
             root: root, key: good.key,
@@ -146,7 +164,7 @@ struct ProfileExchangeTests {
             #expect(new.isEmpty && wasForged == isForged)
         }
         #expect(try await to.exchange.answer(to: root) == .profile(to.profile))
-        #expect(try await from.exchange.take(.erased(good)) == .erased)
+        #expect(try await from.exchange.obeys(good))
         let told = try await from.exchange.orders(after: nil)
         #expect(told.orders == [good] && told.isEnd)
         #expect(try await from.exchange.orders(after: root).orders.isEmpty)
@@ -158,15 +176,30 @@ struct ProfileExchangeTests {
         #expect(again.new.isEmpty && !again.forged)
     }
 
-    @Test("Each answer of a round has its own outcome")
-    func round() async throws {
-        let member = try Member()
-        let other = member.other
-        let outcomes = try await member.exchange.take(answers: [
-            .profile(other), .absent(member.profile.root), .profile(member.profile),
-        ])
-        #expect(outcomes == [.refused(.notCommitted), .absent, .kept])
-        #expect(try await member.profiles.profile(root: other.root) == nil)
+    @Test("A removed key's order counts for the profiles from before its removal alone")
+    func removedKey() async throws {
+        let member: Member = try .init()
+        let later: Profile = try Member.profile("later")
+        let commit: (Profile) -> Action = { profile in
+            .commitProfile(.with { $0.root = Data(profile.root.bytes) })
+        }
+        try member.act(commit(member.other), by: "developer")
+        try member.act(Member.adding("heir", .admin), by: "developer", "heir")
+        try member.act(Member.adding("clerk", .trading), by: "developer", "clerk")
+        let removed: [Data] = ["developer", "clerk"].map { Data(key($0).publicKey.bytes) }
+        try member.act(.changeKeys(.with { $0.remove = removed }), by: "heir")
+        let early: ProfileErasure = member.erasure(of: later.root, by: "heir")
+        #expect(try await !member.exchange.obeys(early))
+        try member.act(commit(later), by: "heir")
+        // Repeating an old root does not make it new.
+        try member.act(commit(member.other), by: "heir")
+
+        #expect(try await !member.exchange.obeys(member.erasure(of: later.root, by: "developer")))
+        for root in [member.profile.root, member.other.root] {
+            #expect(try await !member.exchange.obeys(member.erasure(of: root, by: "clerk")))
+            #expect(try await member.exchange.obeys(member.erasure(of: root, by: "developer")))
+        }
+        #expect(try await member.exchange.obeys(early))
     }
 
     @Test("After the first search for missing profiles, only new entries are searched")
@@ -180,7 +213,7 @@ struct ProfileExchangeTests {
         known.logSize = 1
         known = try await member.exchange.missing(since: known)
         #expect(known.roots == [member.profile.root])
-        #expect(try await member.exchange.take(.profile(member.profile)) == .kept)
+        try await member.exchange.keep([member.profile])
         #expect(try await member.exchange.missing(since: known).roots.isEmpty)
     }
 }
@@ -191,7 +224,7 @@ extension ProfileExchange {
         return try ProfileMessage(answer: bytes, to: root)
     }
 
-    fileprivate func take(_ answer: ProfileMessage) async throws -> Outcome? {
-        try await take(answers: [answer]).first
+    fileprivate func obeys(_ order: ProfileErasure) async throws -> Bool {
+        try await take([order]).new == [order]
     }
 }

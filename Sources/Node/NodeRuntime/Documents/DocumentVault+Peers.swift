@@ -16,11 +16,8 @@ extension DocumentVault {
 
     /// The current connections with ``sources``.
     var connections: [PeerConnection] {
-        (gateway.peering?.peers ?? []).filter { peer in
-            guard acceptsUploads, case .connected = peer.connection else { return false }
-            return peer.role == .authority
-                ? gateway.audience.mayAsk(peer.key) : gateway.audience.readers.contains(peer.key)
-        }.map { PeerConnection(peer: $0.key, number: $0.connections) }
+        (gateway.peering?.peers ?? []).filter { acceptsUploads && gateway.audience.mayAsk($0) }
+            .map { PeerConnection(peer: $0.key, number: $0.connections) }
     }
 
     /// The fields, from this node's store or else from a peer.

@@ -26,7 +26,7 @@ final class Reception: Sendable {
     private let questions: ProfileQuestions
     private let shelf: CosignatureShelf
     private let erasures: ErasureMailbox
-    private let audience: ProfileAudience
+    let audience: ProfileAudience
     private let admission: Admission
     private let reports: MemberReports
     private let logger: Logger
@@ -55,7 +55,9 @@ final class Reception: Sendable {
         switch event {
         case .listening: break
         case .connected(let key, let role):
-            senders.withLock { $0[key] = Sender(role: role) }
+            let sender: Sender = .init(role: role)
+            senders.withLock { $0[key] = sender }
+            if isMember(key, sender) { erasures.backlog.greet(key) }
             inbox.put(.connected(key))
             shelf.greet(key)
         case .disconnected(let key, _):

@@ -9,13 +9,10 @@ import Primitives
 import ServiceLifecycle
 import Store
 
-/// Takes orders to erase from other members' nodes, and asks each of them, once for each
-/// connection, for those that were given while this node was away.
+/// Takes orders to erase from other members' nodes and the member's own observers, and asks them
+/// for those that this node has missed or could not check yet.
 package struct ErasureFollower: Service {
     private static let answerMilliseconds = 30_000
-    /// How often a peer is asked through one connection, as long as some of its orders do not
-    /// hold: this node's chain may be behind.
-    private static let tries = 6
 
     let exchange: ProfileExchange
     let mailbox: ErasureMailbox
@@ -42,8 +39,7 @@ package struct ErasureFollower: Service {
             do {
                 switch input {
                 case .order(let order, let peer):
-                    let new = try await take([order], of: peer)
-                    handOn(new, from: peer)
+                    if try await !take([order], of: peer) { mailbox.backlog.add(peer) }
                 case .asked(let place, let peer):
                     let answer = try await exchange.orders(after: place)
                     peering.send(
@@ -52,16 +48,17 @@ package struct ErasureFollower: Service {
                         ).bytes, to: peer, lane: .bulk)
                 }
             } catch {
-                // What is not done now is asked for again with the next connection.
+                if case .order(_, let peer) = input { mailbox.backlog.add(peer) }
                 logger.warning("profile not erased", metadata: ["reason": "\(error)"])
             }
         }
     }
 
-    /// - Returns: the orders that are new here, and were obeyed.
-    private func take(
-        _ orders: [ProfileErasure], of peer: PublicKey
-    ) async throws -> [ProfileErasure] {
+    /// Only a wrong signature is the peer's fault: whose key it is depends on this node's chain,
+    /// which may be behind.
+    ///
+    /// - Returns: whether all of the orders are obeyed now.
+    private func take(_ orders: [ProfileErasure], of peer: PublicKey) async throws -> Bool {
         let (new, forged) = try await exchange.take(orders)
         if forged {
             peering.punish(peer, why: "forwarded an unsigned erasure order")
@@ -70,7 +67,8 @@ package struct ErasureFollower: Service {
             Counter(label: "drec_profiles_erased").increment(by: Int64(new.count))
             logger.notice("profiles erased", metadata: ["count": "\(new.count)"])
         }
-        return new
+        handOn(new, from: peer)
+        return try await !exchange.hasOpen(orders)
     }
 
     /// To this member's own observers, which know no other; what one of these was given, to the
@@ -89,21 +87,15 @@ package struct ErasureFollower: Service {
     // MARK: What was missed
 
     private func reconcile() async {
-        // By peer: the connection that it was asked through, and how often.
-        var asked: [PublicKey: (connection: UInt64, tries: Int)] = [:]
         while !Task.isCancelled {
-            for peer in peering.peers where peer.role == .authority {
-                var (connection, tries) = asked[peer.key] ?? (0, 0)
-                if connection != peer.connections { (connection, tries) = (peer.connections, 0) }
-                guard case .connected = peer.connection, audience.mayAsk(peer.key),
-                    tries < ErasureFollower.tries
-                else { continue }
+            for peer in peering.peers where audience.mayAsk(peer) {
+                guard let pause = mailbox.backlog.takeTurn(of: peer.key) else { continue }
                 do {
-                    let isDone = try await ask(peer.key)
-                    asked[peer.key] = (connection, isDone ? ErasureFollower.tries : tries + 1)
+                    if try await ask(peer.key) { continue }
                 } catch {
                     logger.warning("orders not fetched", metadata: ["reason": "\(error)"])
                 }
+                mailbox.backlog.add(peer.key, pause: max(1, 2 * pause))
             }
             try? await Task.sleep(for: .milliseconds(pauseMilliseconds))
         }
@@ -123,8 +115,7 @@ package struct ErasureFollower: Service {
                 peering.punish(peer, why: "answered with invalid erasure orders")
                 return false
             }
-            _ = try await take(orders, of: peer)
-            if try await exchange.hasOpen(orders) { allHold = false }
+            if try await !take(orders, of: peer) { allHold = false }
             guard !isEnd, let last = orders.last?.root else { return allHold }
             // Ascending, or it would never end.
             if let before = place, last <= before { return false }

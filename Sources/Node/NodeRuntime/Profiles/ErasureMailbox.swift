@@ -5,7 +5,7 @@ import Primitives
 
 /// Orders to erase and questions for them, on their way from the connections; bounded.
 final class ErasureMailbox: Sendable {
-    /// More are let go of: they are asked for with the next connection.
+    /// More are let go of: their senders are asked for them.
     private static let limit = 256
 
     enum Input: Sendable {
@@ -18,6 +18,7 @@ final class ErasureMailbox: Sendable {
     private let continuation: AsyncStream<Input>.Continuation
     /// Questions of this node for others' orders.
     let questions = ProfileQuestions()
+    let backlog: ErasureBacklog = .init()
 
     init() {
         (inputs, continuation) = AsyncStream.makeStream(
@@ -27,6 +28,7 @@ final class ErasureMailbox: Sendable {
     func put(_ input: Input) {
         if case .dropped = continuation.yield(input) {
             Counter(label: "drec_profiles_dropped_orders").increment()
+            if case .order(_, let peer) = input { backlog.add(peer) }
         }
     }
 }

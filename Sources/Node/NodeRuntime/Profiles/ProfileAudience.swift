@@ -1,8 +1,8 @@
+import Peering
 package import Primitives
-import Synchronization
 
-/// Beyond the authorities: which observers this member gives profiles to, and, for an observer,
-/// which authority gives it them.
+/// Beyond the authorities: which observers this member exchanges profiles with, and, for an
+/// observer, which authority gives it them.
 package struct ProfileAudience: Sendable {
     /// TLS keys of the member's own observers.
     package let readers: Set<PublicKey>
@@ -15,6 +15,10 @@ package struct ProfileAudience: Sendable {
         self.source = source
     }
 
-    /// Whether a peer's profiles are asked for.
-    func mayAsk(_ peer: PublicKey) -> Bool { source.map { $0 == peer } ?? true }
+    /// Whether a peer is connected, and is one that this node gets private data from.
+    func mayAsk(_ peer: PeerStatus) -> Bool {
+        guard case .connected = peer.connection else { return false }
+        guard peer.role == .authority else { return readers.contains(peer.key) }
+        return source == nil || source == peer.key
+    }
 }

@@ -20,26 +20,6 @@ package struct ProfileExchange: Sendable {
         self.profiles = profiles
     }
 
-    /// What became of an answer.
-    package enum Outcome: Equatable, Sendable {
-        /// The registry has the profile now.
-        case kept
-        /// Its owner had it erased; it is gone here too.
-        case erased
-        /// The peer does not have it: another one may.
-        case absent
-        /// The peer answered what the chain does not bear out.
-        case refused(Reason)
-    }
-
-    /// What the chain does not bear out.
-    package enum Reason: Equatable, Sendable {
-        /// No account has committed to the profile, as far as this node's chain goes.
-        case notCommitted
-        /// The order is not signed by a key of the owner.
-        case notTheOwner
-    }
-
     /// The encoded answers to members' questions.
     ///
     /// - Throws: ``OffChainStore/RegistryError``.
@@ -51,37 +31,15 @@ package struct ProfileExchange: Sendable {
         }
     }
 
-    /// Takes answers in that fit their questions, see
-    /// ``Ledger/ProfileMessage/init(answer:to:)``. Their profiles are stored in one commit.
+    /// Stores, in one commit, those profiles that the chain commits to and that were not erased.
     ///
     /// - Throws: ``OffChainStore/RegistryError``, ``Store/StoreError``.
-    package func take(answers: [ProfileMessage]) async throws -> [Outcome] {
-        var outcomes = [Outcome](repeating: .absent, count: answers.count)
-        var received: [(place: Int, json: Data, root: Digest)] = []
-        for (place, answer) in answers.enumerated() {
-            switch answer {
-            case .fetch, .absent: break
-            case .profile(let profile):
-                outcomes[place] = .refused(.notCommitted)
-                received.append((place, Data(profile.bytes), profile.root))
-            case .erased(let erasure): outcomes[place] = try await take(erasure)
-            }
-        }
-        guard !received.isEmpty else { return outcomes }
-        let committed = try await store.read { [received] access in
+    package func keep(_ received: [Profile]) async throws {
+        guard !received.isEmpty else { return }
+        let committed: [Profile] = try await store.read { access in
             try received.filter { try access.isCommitted($0.root) }
         }
-        let kept = try await profiles.store(committed.map { ($0.json, $0.root) })
-        for (one, isKept) in zip(committed, kept) { outcomes[one.place] = isKept ? .kept : .erased }
-        return outcomes
-    }
-
-    private func take(_ erasure: ProfileErasure) async throws -> Outcome {
-        guard erasure.isSigned(for: network),
-            try await store.read({ try $0.commits(to: erasure.root, key: erasure.key) })
-        else { return .refused(.notTheOwner) }
-        try await profiles.erase([ProfileStore.Order(erasure)])
-        return .erased
+        _ = try await profiles.store(committed.map { (Data($0.bytes), $0.root) })
     }
 
     /// Obeys orders to erase that were handed on.
@@ -97,8 +55,12 @@ package struct ProfileExchange: Sendable {
         let unknown = Set(try await profiles.unordered(among: orders.map(\.root)))
         let signed = orders.filter { unknown.contains($0.root) && $0.isSigned(for: network) }
         let forged = signed.count < orders.count(where: { unknown.contains($0.root) })
-        let new = try await store.read { access in
-            try signed.filter { try access.commits(to: $0.root, key: $0.key) }
+        var new: [ProfileErasure] = []
+        for (key, own) in Dictionary(grouping: signed, by: \.key) {
+            let erasable: Set<Digest> = try await store.read {
+                try $0.profiles(among: own.map(\.root), erasableBy: key)
+            }
+            new += own.filter { erasable.contains($0.root) }
         }
         if !new.isEmpty { try await profiles.erase(new.map { ProfileStore.Order($0) }) }
         return (new, forged)

@@ -9,7 +9,8 @@ import ServiceLifecycle
 import Store
 
 /// Fetches the off-chain profiles that the chain commits to and this node lacks: an
-/// authority's node from the other authorities, an observer's from its own member.
+/// authority's node from the other authorities and its own observers, an observer's from its
+/// own authority.
 package struct ProfileFollower: Service {
     private static let answerMilliseconds = 30_000
     /// Questions on their way at once. A peer's queue must have room for all answers, so there are
@@ -21,9 +22,9 @@ package struct ProfileFollower: Service {
     /// After many new profiles, the usual pause is divided into this many short ones.
     private static let shortPauses: Int = 10
 
-    let network: Digest
     let exchange: ProfileExchange
     let questions: ProfileQuestions
+    let backlog: ErasureBacklog
     let peering: PeeringService
     let audience: ProfileAudience
     /// Between two looks at what is missing.
@@ -52,43 +53,41 @@ package struct ProfileFollower: Service {
         }
     }
 
-    /// Asks for each root at every authority at most once.
+    /// Asks for each root at every source at most once.
     ///
     /// - Returns: the number of profiles that are no longer missing.
     private func fetch(_ roots: [Digest]) async throws -> Int {
         var (waiting, settled, longest) = (roots[...], 0, Int?.none)
         // One node usually has all profiles of an import.
         var source: PublicKey?
-        var unstored: [ProfileMessage] = []
+        var unstored: [Profile] = []
         var unstoredBytes: Int = 0
         while !waiting.isEmpty {
-            let authorities = peering.peers.filter { peer in
-                guard case .connected = peer.connection else { return false }
-                return peer.role == .authority && audience.mayAsk(peer.key)
-            }.map(\.key)
-            guard !authorities.isEmpty else { break }
+            let sources: [PublicKey] = peering.peers.filter(audience.mayAsk).map(\.key)
+            guard !sources.isEmpty else { break }
             let (long, short) = ProfileFollower.questions
             var open = Set(waiting.prefix(longest ?? .max <= Self.shortBytes ? short : long))
             waiting.removeFirst(open.count)
-            for peer in authorities.filter({ $0 == source }) + authorities.filter({ $0 != source })
+            for peer in sources.filter({ $0 == source }) + sources.filter({ $0 != source })
             where !open.isEmpty {
                 try Task.checkCancellation()
                 let answers = await ask(peer, for: open)
-                let found = try await take(answers, to: open, from: peer, keeping: &unstored)
+                let found: [Profile] = profiles(in: answers, to: open, from: peer)
+                unstored += found
                 unstoredBytes += answers.reduce(0) { $0 + $1.count }
                 if !found.isEmpty {
                     source = peer
                     longest = max(longest ?? 0, answers.map(\.count).max() ?? 0)
                 }
-                open.subtract(found)
+                open.subtract(found.map(\.root))
                 settled += found.count
             }
             guard unstoredBytes >= Self.commitBytes else { continue }
-            _ = try await exchange.take(answers: unstored)
+            try await exchange.keep(unstored)
             unstored = []
             unstoredBytes = 0
         }
-        _ = try await exchange.take(answers: unstored)
+        try await exchange.keep(unstored)
         return settled
     }
 
@@ -102,35 +101,17 @@ package struct ProfileFollower: Service {
         }
     }
 
-    /// - Parameter profiles: gets the profiles for the caller to store. They have roots that the
-    ///   chain commits to, so none can be refused.
-    /// - Returns: the roots that are received or erased now.
-    private func take(
-        _ answers: [Data], to roots: Set<Digest>, from peer: PublicKey,
-        keeping profiles: inout [ProfileMessage]
-    ) async throws -> [Digest] {
-        let messages = answers.compactMap { bytes -> ProfileMessage? in
-            guard let root = ProfileMessage.root(in: bytes), roots.contains(root) else {
-                return nil
-            }
-            return try? ProfileMessage(answer: bytes, to: root)
-        }
-        var found: [Digest] = []
-        var others: [ProfileMessage] = []
-        for message in messages {
-            guard case .profile = message else {
-                others.append(message)
-                continue
-            }
-            profiles.append(message)
-            found.append(message.root)
-        }
-        for (message, outcome) in zip(others, try await exchange.take(answers: others)) {
-            switch outcome {
-            case .kept, .erased: found.append(message.root)
-            case .absent: break
-            case .refused(let reason):
-                peering.punish(peer, why: "sent a profile that the chain does not know: \(reason)")
+    /// The profiles among a peer's answers. Orders to erase are left to ``ErasureFollower``.
+    private func profiles(in answers: [Data], to roots: Set<Digest>, from peer: PublicKey)
+        -> [Profile]
+    {
+        var found: [Profile] = []
+        for bytes in answers {
+            guard let root = ProfileMessage.root(in: bytes), roots.contains(root) else { continue }
+            switch try? ProfileMessage(answer: bytes, to: root) {
+            case .profile(let profile): found.append(profile)
+            case .erased: backlog.add(peer)
+            default: break
             }
         }
         return found

@@ -19,18 +19,56 @@ extension ChainAccess {
 
     /// The roots that some entries of the log committed to; nil if one of them is not stored.
     package func profileRoots(ofEntries entries: Range<UInt64>) throws -> [Digest]? {
-        var roots: [Data] = []
+        var roots: [Digest] = []
         for index in entries {
-            guard let entry = try transaction(at: LogIndex(index)) else { return nil }
-            switch entry.body.action {
-            case .registerAccount(let action): roots.append(action.profileRoot)
-            case .commitProfile(let action): roots.append(action.root)
-            case .registerDevices(let action): roots += action.devices.map(\.details.profileRoot)
-            case .updateDevice(let action): roots.append(action.details.profileRoot)
-            default: break
-            }
+            guard let found = try profileRoots(ofEntry: index) else { return nil }
+            roots += found
         }
-        return try roots.compactMap { Digest(bytes: $0) }.filter(isCommitted)
+        return try roots.filter(isCommitted)
+    }
+
+    /// Those of some roots that an account's stored entries name from an index on, and not before.
+    func profiles(
+        among roots: Set<Digest>, firstCommittedBy account: AccountID, from start: UInt64
+    ) throws -> Set<Digest> {
+        let entries: [UInt64] = try entriesWithProfiles(of: account)
+        var later: Set<Digest> = []
+        for index in entries where index >= start {
+            later.formUnion(roots.intersection(try profileRoots(ofEntry: index) ?? []))
+        }
+        // An update of a device repeats its root.
+        for index in entries where index < start && !later.isEmpty {
+            later.subtract(try profileRoots(ofEntry: index) ?? [])
+        }
+        return later
+    }
+
+    private func entriesWithProfiles(of account: AccountID) throws -> [UInt64] {
+        let actions: [ActionName] = [
+            .registerAccount, .commitProfile, .registerDevices, .updateDevice,
+        ]
+        return try actions.flatMap { action -> [UInt64] in
+            let runs: [ItemRun] = [
+                try run(.accountEntryBefore, of: account.rawValue),
+                try run(.action, action.rawValue, descending: true),
+            ]
+            var search: ListSearch = .init(runs: runs, isDescending: true, steps: ListSteps(.max))
+            return try search.page(behind: nil, limit: .max) { $0 }.items
+        }
+    }
+
+    /// Nil if the entry is not stored.
+    private func profileRoots(ofEntry index: UInt64) throws -> [Digest]? {
+        guard let entry = try transaction(at: LogIndex(index)) else { return nil }
+        let roots: [Data] =
+            switch entry.body.action {
+            case .registerAccount(let action): [action.profileRoot]
+            case .commitProfile(let action): [action.root]
+            case .registerDevices(let action): action.devices.map(\.details.profileRoot)
+            case .updateDevice(let action): [action.details.profileRoot]
+            default: []
+            }
+        return roots.compactMap { Digest(bytes: $0) }
     }
 
     /// The devices of which a revision commits to one of the roots. No index leads from a root to

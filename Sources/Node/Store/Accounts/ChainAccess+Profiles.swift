@@ -14,6 +14,21 @@ extension ChainAccess {
         return try owner(ofProfile: root) == holder.account
     }
 
+    /// Those of some profiles for which a key's order counts when a peer relays it.
+    ///
+    /// An order has no time, and must outlast its key. So a removed key still counts, except for
+    /// profiles that were committed after its removal.
+    package func profiles(among roots: [Digest], erasableBy key: PublicKey) throws -> Set<Digest> {
+        guard let value = try message(ProtoKeyValue.self, for: .key(key)),
+            !KeyRoles(rawValue: value.roles).isDisjoint(with: ChainAccess.roles)
+        else { return [] }
+        let holder: AccountID = .init(value.account)
+        let owned: Set<Digest> = try .init(roots.filter { try owner(ofProfile: $0) == holder })
+        guard value.removedAt > 0, !owned.isEmpty else { return owned }
+        return try owned.subtracting(
+            profiles(among: owned, firstCommittedBy: holder, from: value.removedAt))
+    }
+
     /// Whether a key may see a profile: an admin or devices key of the owner, of an account that
     /// acts for the owner in one of those roles, or of the initiative.
     package func mayRead(profile root: Digest, key: PublicKey) throws -> Bool {

@@ -38,15 +38,13 @@ struct AccountErasure: VisitorPage {
     {
         // Members obey only the owner's own keys.
         try require(visitor.isClient ? [] : .admin)
-        let roots: Set<Digest> = try await profileRoots()
+        let roots: [Digest] = try await client.profileRoots(of: visitor.own)
         guard !roots.isEmpty else {
             let absence: HTML = tr("This account has never had a profile.")
             return try await done(.notice(.sentences([absence, Self.applicationAdvice]), .neutral))
         }
         guard ConfirmationPage.isConfirmed(values) else { return question(values) }
-        for root in roots {
-            try await client.eraseProfile(root: root, by: visitor.key)
-        }
+        try await client.eraseProfiles(roots, by: visitor.key)
         let advice: HTML = .notice(Self.applicationAdvice, .neutral)
         return try await done(.done(tr("The private data is erased.")) + advice)
     }
@@ -61,24 +59,5 @@ struct AccountErasure: VisitorPage {
         return ConfirmationPage.page(
             sentence, values, to: .people, tr("Yes, erase the data"), place: .people,
             title: Phrase("Erase private data?"), isGrave: true)
-    }
-
-    /// Members keep a profile that was replaced or withdrawn, so the history counts too.
-    private func profileRoots() async throws -> Set<Digest> {
-        let account: V1.Account = try await client.get(.account(visitor.own))
-        var roots: [Digest?] = [account.profileRoot]
-        if let entry = account.registeredByEntry,
-            case .registerAccount(let registration)? = try await client.find(.entry(entry))?.action
-        {
-            roots.append(registration.profileRoot)
-        }
-        let entries: [V1.Transaction] = try await client.all(
-            .transactions(account: account.id, action: .commitProfile))
-        for entry in entries {
-            guard let commit = entry.events.first(V1.ProfileCommitted.self), commit.device == nil
-            else { continue }
-            roots.append(commit.root)
-        }
-        return Set(roots.compactMap(\.self))
     }
 }

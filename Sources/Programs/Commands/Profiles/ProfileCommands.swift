@@ -103,18 +103,17 @@ enum ProfileCommands<Subject: ProfileSubject> {
         }
         @OptionGroup var signing: SigningOptions
         @OptionGroup var subject: Subject
-        @Option(help: "Root of an older profile; the present one if omitted.")
+        @Option(help: "Root of the one version to erase; all versions if omitted.")
         var root: Digest?
 
         func run() async throws {
             let id = try subject.id(signing)
             let key = try signing.signingKey()
-            let root =
-                if let root { root } else {
-                    try required(await Subject.latestRoot(id, signing.client), of: id)
-                }
-            try await signing.client.eraseProfile(root: root, by: key)
-            say("erased", root, signing.node)
+            let roots: [Digest] =
+                if let root { [root] } else { try await Subject.allRoots(id, signing.client) }
+            let latest: Digest = try required(roots.first, of: id)
+            try await signing.client.eraseProfiles(roots, by: key)
+            say("erased", latest, signing.node)
         }
     }
 

@@ -13,6 +13,8 @@ protocol ProfileSubject: ParsableArguments, SendableMetatype {
     static var exampleArguments: String { get }
     /// The most recently committed root, which may belong to a future revision.
     static func latestRoot(_ id: ID, _ client: NodeClient) async throws -> Digest?
+    /// The roots of all versions, beginning with the latest one.
+    static func allRoots(_ id: ID, _ client: NodeClient) async throws -> [Digest]
     /// The device that the action names; none for the account that signs.
     var device: DeviceID? { get }
     func id(_ signing: SigningOptions) throws -> ID
@@ -28,6 +30,10 @@ struct AccountSubject: ProfileSubject {
         try await client.get(.account(id)).profileRoot
     }
 
+    static func allRoots(_ id: AccountID, _ client: NodeClient) async throws -> [Digest] {
+        try await client.profileRoots(of: id)
+    }
+
     var device: DeviceID? { nil }
     func id(_ signing: SigningOptions) throws -> AccountID { try signing.account() }
 }
@@ -40,6 +46,10 @@ struct DeviceSubject: ProfileSubject {
 
     static func latestRoot(_ id: DeviceID, _ client: NodeClient) async throws -> Digest? {
         try await client.first(.revisions(of: id))?.profileRoot
+    }
+
+    static func allRoots(_ id: DeviceID, _ client: NodeClient) async throws -> [Digest] {
+        try await client.profileRoots(of: id)
     }
 
     @Argument(help: "The device.") var id: DeviceID
