@@ -147,10 +147,10 @@ def test_a_corrected_payment_counts_once(story):
         return story.send("payments", {"rows": [{**row, "paidDays": 5, **fields}]}, "clients=yes")["result"]
 
     assert [post("first", 0)["recorded"], post("first", 20)["refused"], post("early", 2)["recorded"]] == [1, 1, 1]
-    assert post("early", 2, status="reversed")["overstatedDevices"] == [lantern.id]
     assert post("far", 400)["refused"] == 1
     for name, day, status in ("a", 59, "paid"), ("a", 59, "failed"), ("b", 60, "paid"), ("b", 61, "paid"):
         assert post(name, day, status=status)["overstatedDevices"] == []
+    assert post("early", 2, status="reversed")["overstatedDevices"] == [lantern.id]
     post("b", 61, status="pending")
     story.network.pass_days(20)
     days = {lantern.sold + day * DAY for day in (*range(10), *range(61, 66))}
@@ -168,6 +168,42 @@ def test_a_corrected_payment_counts_once(story):
     withdraw(200, confirmed="yes")
     assert story.recorded_days(lantern) == days - {lantern.sold + day * DAY for day in range(5, 10)}
     assert list(withdraw(422, confirmed="yes")["fields"]) == ["from"]
+
+
+def test_a_changed_payment_moves_the_days_of_later_ones(story):
+    story.three_clients_join()
+    story.network.pass_days(30)
+    shortened, reversed_, by_hand = story.lanterns
+
+    def post(lantern, day, query="", route="payments", **fields):
+        row = {"deviceExternalId": lantern.name, "paidAt": (lantern.sold + day * DAY).isoformat(), "paidDays": 10}
+        body = {"rows": [{**row, "paymentId": f"{lantern.name}-{day}", **fields}]}
+        return story.send(route, body, "clients=yes" + query)["result"]
+
+    def has_days(lantern, *days):
+        return story.recorded_days(lantern) == {lantern.sold + day * DAY for day in range(*days)}
+
+    for lantern in story.lanterns:
+        assert [post(lantern, day)["recorded"] for day in (0, 1)] == [1, 1]
+    for _ in range(2):
+        assert post(shortened, 0, paidDays=2)["overstatedDevices"] == [shortened.id]
+    for lantern, day, fields, withdrawn, days in (
+        (shortened, 0, {"paidDays": 2}, 1, (0, 12)),
+        (reversed_, 0, {"status": "reversed"}, 2, (1, 11)),
+        (reversed_, 1, {"status": "reversed"}, 2, (0, 0)),
+    ):
+        for route in "dry-run/payments", "payments":
+            result = post(lantern, day, "&replace=yes", route, **fields)
+            assert (result["withdrawn"], result["overstatedDevices"]) == (withdrawn, [])
+        assert has_days(lantern, *days)
+
+    assert post(by_hand, 0, status="reversed")["overstatedDevices"] == [by_hand.id]
+    story.network.pass_days(1)
+    period = {"from": str(by_hand.sold.date()), "until": str((by_hand.sold + 21 * DAY).date())}
+    body = {"devices": by_hand.name, **period, "confirmed": "yes"}
+    story.program.send(story.clients[by_hand.country], "readings-withdraw", body)
+    story.network.pass_days(2)
+    poll(lambda: str(story.periods(by_hand)), lambda: has_days(by_hand, 1, 11))
 
 
 def test_a_recall_ends_a_standing_approval(story):

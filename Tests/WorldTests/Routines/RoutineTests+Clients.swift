@@ -26,6 +26,24 @@ extension RoutineTests {
         }
     }
 
+    @Test func `kept payments wait for a new token when theirs has expired`() async throws {
+        try await TestMember.run { member in
+            let lamp = try await member.addDevice("lamp", kilowatts: 0.05, "--source payment-event")
+            let table = "device,paidAt,days\nlamp,\(member.today),3\n"
+            let expiring = try await member.token(.owner, days: 1)
+            #expect(try await expiring.post("/v1/acting/A2/payments", table).status < 300)
+            try await member.runUntilIdle()
+            try await member.run(at: member.ago(-4).noon)
+            #expect(try await member.readings(of: lamp).isEmpty)
+            #expect(try await member.notices(.paymentsRefused, of: .owner).count == 1)
+            let next = try await member.token(.owner)
+            let later = "device,paidAt,days\nlamp,\(member.today),3\n"
+            #expect(try await next.post("/v1/acting/A2/payments", later).status < 300)
+            try await member.runUntilIdle()
+            #expect(try await member.readings(of: lamp).count == 1)
+        }
+    }
+
     @Test func `shares follow a credit note, and a stranger's devices stay off the page`()
         async throws
     {

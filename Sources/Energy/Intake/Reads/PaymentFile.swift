@@ -12,13 +12,16 @@ package struct PaymentFile: Sendable {
         package let start: Timestamp
         /// Not above 0 for one of the ``reversals``.
         package fileprivate(set) var days: Int
-        fileprivate let id: UInt64
+        package let id: UInt64
         package let namesDays: Bool
 
         package var end: Timestamp {
             Timestamp(start.rawValue + UInt64(days) * Timestamp.secondsPerDay)
         }
-        package var entry: PaymentHistory.Payment { .init(id: id, paid: start, days: days) }
+
+        package func entry(from sender: AccountID) -> PaymentHistory.Payment {
+            .init(id: id, paid: start, days: days, sender: sender)
+        }
     }
 
     /// What a payment is for where it does not say so.

@@ -20,13 +20,23 @@ struct ThingsToCheckView {
 
     var html: HTML {
         let refusals = RefusalsView(summary: found.refusals, correction: correction)
-        let tasks = refusals.tasks + doubts + ReadForecast.Outcome.allCases.compactMap(task)
+        let tasks =
+            refusals.tasks + unpaid + doubts + ReadForecast.Outcome.allCases.compactMap(task)
         let isPartial = found.refusals.count > 0 && found.counts.keys.contains(where: \.isNew)
         return refusals.card(
             tasks,
             note: isPartial
                 ? tr("You can issue the rest now and upload corrected rows later.") : .empty,
             download: model.download(.refused))
+    }
+
+    private var unpaid: [HTML] {
+        guard let correction, !found.result.overstatedDevices.isEmpty else { return [] }
+        return [
+            .task(
+                .warning, .waiting, tr("Readings cover time that is no longer paid"), .empty,
+                action: .linkButton(correction, tr("Preview as a correction")))
+        ]
     }
 
     private var doubts: [HTML] {

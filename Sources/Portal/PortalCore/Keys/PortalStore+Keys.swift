@@ -48,6 +48,16 @@ extension PortalStore {
         return current.merging(former) { current, _ in current }
     }
 
+    /// Also true of such a token's upload key.
+    package func isOfExpiredToken(_ key: PublicKey, at now: Timestamp) async throws -> Bool {
+        try await holders(
+            where: """
+                public_key = \(key)
+                OR public_key IN (SELECT owner FROM upload_key WHERE public_key = \(key))
+                """
+        ).values.contains { $0.kind == .token && $0.isExpired(at: now) }
+    }
+
     /// Upload keys by their owners' keys.
     func uploadKeys(of owners: [PublicKey]) async throws -> [PublicKey: PublicKey] {
         let found = try await read(

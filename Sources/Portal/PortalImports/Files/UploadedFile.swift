@@ -32,12 +32,13 @@ package struct UploadedFile: Codable, Sendable {
         return try await ClientDirectory(of: account, role: role, client)
     }
 
-    func readings(_ client: NodeClient) async throws -> (
+    func readings(_ client: NodeClient, sentBy key: PublicKey? = nil) async throws -> (
         ReadFile, RecordedReads, warning: ImportProblem?
     ) {
         var recorded = RecordedReads(client: client, owner: account)
         recorded.clients = try await clients(delegating: .metering, client)
         recorded.earlierPayments = PaymentBook.reader(in: folder, clock: client.clock)
+        recorded.senderKey = key
         let file = try await recorded.open(TableFile(path: path), try choices.options())
         let warning: ImportProblem? = try await recorded.checkZone(of: file)
         return (file, recorded, warning)

@@ -60,7 +60,8 @@ private struct JobRecorder {
     }
 
     func reads(_ job: Job, _ signer: Signer) async throws {
-        var (file, recorded, warning) = try await upload(of: job).readings(signer.client)
+        var (file, recorded, warning) = try await upload(of: job).readings(
+            signer.client, sentBy: signer.keys.first?.publicKey)
         recorded.source = job.channel
         let plan = ReadImport.Plan(
             replaces: job.replaces, isQuiet: true, corrects: job.evidence,
@@ -85,6 +86,7 @@ private struct JobRecorder {
             let done = job.size * Int64(step.rows) / Int64(max(1, file.rowCount))
             try await context.store.report(job.id, done: done, Job.Counts(step.totals))
         }
+        if job.replaces { try await recorded.forgetCorrectedPayments() }
         if let payers = recorded.paymentImport?.payers {
             try await keep(payers, of: job, signer)
         }

@@ -26,14 +26,16 @@ struct PaymentBook {
             "(SELECT value FROM json_each(\("\(devices.map(\.rawValue))" as String)))"
         var books: [DeviceID: PaymentBook] = [:]
         for row in try db.cached(
-            "SELECT device, payments, handled FROM payer WHERE device IN \(numbers)")
+            "SELECT device, payments, handled, unpaid FROM payer WHERE device IN \(numbers)")
         {
             var book: PaymentBook = .init()
-            book.history.sent = unpack(row[1], width: 3) {
-                .init(id: $0[$1], paid: Timestamp($0[$1 + 1]), days: Int(clamping: $0[$1 + 2]))
+            book.history.sent = unpack(row[1], width: 4) {
+                .init(
+                    id: $0[$1], paid: Timestamp($0[$1 + 1]), days: Int(clamping: $0[$1 + 2]),
+                    sender: AccountID($0[$1 + 3]))
             }
-            book.handled = RangeSet(
-                unpack(row[2], width: 2) { Timestamp($0[$1])..<Timestamp($0[$1 + 1]) })
+            book.handled = unpackTime(row[2])
+            book.history.unpaid = unpackTime(row[3])
             books[DeviceID(row[0] as UInt64)] = book
         }
         let linked: SQL = "deviceNumber IN \(numbers) AND stage = 'linked'"
@@ -70,22 +72,28 @@ struct PaymentBook {
     {
         let time: PaidTime = time(addsUp: addsUp, at: now)
         let payments: Data = Self.pack(
-            history.sent.flatMap { [$0.id, $0.paid.rawValue, UInt64($0.days)] })
-        let periods: Data = Self.pack(
-            handled.ranges.flatMap { [$0.lowerBound.rawValue, $0.upperBound.rawValue] })
+            history.sent.flatMap { [$0.id, $0.paid.rawValue, UInt64($0.days), $0.sender.rawValue] })
         return [
-            device.number, device.ownerNumber, device.nameHash, payments, periods,
-            (time.new.isEmpty ? time.due : retry)?.rawValue,
+            device.number, device.ownerNumber, device.nameHash, payments, Self.pack(time: handled),
+            Self.pack(time: history.unpaid), (time.new.isEmpty ? time.due : retry)?.rawValue,
         ]
     }
 
     static func save(_ rows: [StatementArguments], _ db: Database) throws {
         let statement: Statement = try db.cachedStatement(
-            sql: "INSERT OR REPLACE INTO payer VALUES (?, ?, ?, ?, ?, ?)")
+            sql: "INSERT OR REPLACE INTO payer VALUES (?, ?, ?, ?, ?, ?, ?)")
         for row in rows {
             statement.setUncheckedArguments(row)
             try statement.execute()
         }
+    }
+
+    private static func pack(time: RangeSet<Timestamp>) -> Data {
+        pack(time.ranges.flatMap { [$0.lowerBound.rawValue, $0.upperBound.rawValue] })
+    }
+
+    private static func unpackTime(_ bytes: Data) -> RangeSet<Timestamp> {
+        RangeSet(unpack(bytes, width: 2) { Timestamp($0[$1])..<Timestamp($0[$1 + 1]) })
     }
 
     private static func pack(_ numbers: [UInt64]) -> Data {

@@ -29,6 +29,8 @@ extension PortalContext {
                     var book: PaymentBook = books[payer.device.id, default: .init()]
                     book.history.add(payer.payments)
                     book.handled.formUnion(payer.handled)
+                    book.handled.subtract(payer.reopened)
+                    book.history.unpaid = payer.unpaid
                     rows.append(
                         book.row(for: payer.device, addsUp: payer.addsUp, at: now, retry: now))
                     books[payer.device.id] = book

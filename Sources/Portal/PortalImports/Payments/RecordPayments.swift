@@ -55,6 +55,10 @@ package struct RecordPayments: Routine {
             guard let key = context.keys.open(sender.seed, at: Self.place(owner)) else {
                 throw ClientFailure.refused(Phrase("The key of this job is no longer available."))
             }
+            // Its keys stay on the ledger for a while, so the ledger would not refuse them.
+            if try await context.store.isOfExpiredToken(key.publicKey, at: now) {
+                throw ClientFailure.refused(FailureReason(.keyRemoved))
+            }
             while case let devices = try await dueDevices(of: owner, at: now), !devices.isEmpty {
                 if let refusal = try await record(devices, of: owner, key, at: now) {
                     problem = refusal
@@ -106,10 +110,16 @@ package struct RecordPayments: Routine {
         _ devices: [DeviceWindow.Device], of owner: AccountID, _ key: SigningKey, at now: Timestamp
     ) async throws -> Phrase? {
         let addsUp: Bool = try await !context.client.addingCredit(among: [owner]).isEmpty
-        let new: [DeviceID: [Range<Timestamp>]] = try await context.store.queue.read {
-            try PaymentBook.load(devices.map(\.id), $0).mapValues {
-                $0.time(addsUp: addsUp, at: now).new
-            }
+        let books: [DeviceID: PaymentBook] = try await context.store.queue.read {
+            try PaymentBook.load(devices.map(\.id), $0)
+        }
+        let new: [DeviceID: [Range<Timestamp>]] = books.mapValues {
+            $0.time(addsUp: addsUp, at: now).new
+        }
+        var done: [DeviceID: RangeSet<Timestamp>] = new.mapValues { RangeSet($0) }
+        // Paid time stays open while its reading awaits a withdrawal.
+        for row in try await unpaidReadings(of: devices, books) {
+            done[row.device]?.remove(contentsOf: row.start..<row.end)
         }
         let windows: [DeviceWindow] = try await context.client.derivedWindows(
             in: devices.flatMap { device in
@@ -117,7 +127,6 @@ package struct RecordPayments: Routine {
                     DeviceWindow(device, start: $0.lowerBound, end: $0.upperBound, wattHours: 0)
                 }
             })
-        var done: [DeviceID: RangeSet<Timestamp>] = new.mapValues { RangeSet($0) }
         var problem: Phrase?
         for batch in windows.batched(upTo: Self.batchSize) {
             let result: WindowImport = try await .init(
@@ -135,6 +144,17 @@ package struct RecordPayments: Routine {
         }
         try await save(done, of: devices, planned: new, addsUp: addsUp, at: now)
         return problem
+    }
+
+    private func unpaidReadings(of devices: [DeviceWindow.Device], _ books: [DeviceID: PaymentBook])
+        async throws -> [ReadRow]
+    {
+        let unpaid: [DeviceWindow] = devices.flatMap { device in
+            books[device.id, default: .init()].history.unpaid.ranges.map {
+                DeviceWindow(device, start: $0.lowerBound, end: $0.upperBound, wattHours: 0)
+            }
+        }
+        return try await context.client.readings(overlapping: unpaid).joined().map(\.row)
     }
 
     /// Reads the books again, since an upload may have added to them.

@@ -78,10 +78,22 @@ package struct ReadForecast {
             lostWattHours += results.totals.lostWattHours
             try await take(results.events, of: batch, copies, refuse)
         }
+        if isComplete { try await previewUnpaid(&importer) }
         let rest = max(0, file.rowCount - counts.values.reduce(0, +))
         counts[.empty] = file.blankRows + file.skippedRows
         counts[isComplete ? .empty : .unchecked, default: 0] += rest
         counts = counts.filter { $0.value > 0 }
+    }
+
+    private mutating func previewUnpaid(_ importer: inout ReadImport) async throws {
+        try await importer.correctUnpaid()
+        let results: (events: [ReadEvent], totals: ReadTotals) = importer.report.take()
+        lostWattHours += results.totals.lostWattHours
+        for case .replaceable(let change, _) in results.events {
+            if let id = ExternalID(change.device) { corrections.append((id, change)) }
+        }
+        guard results.totals.refused == 0 else { return }
+        recorded.paymentImport?.forget(corrected: Set(corrections.map(\.id)))
     }
 
     /// A dry run does not see earlier batches, so each device stays in one if it fits.

@@ -121,6 +121,7 @@ package struct FileImport {
                 try await importer.submit(items)
             } else {
                 try await importer.submitRest()
+                try await importer.correctUnpaid()
             }
         } catch {
             failure = error

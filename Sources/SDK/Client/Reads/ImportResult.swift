@@ -101,7 +101,7 @@ extension ImportResult {
         recorded = rest - refused
         assumedRows = file.assumedRows
         uncountedDays = file.overlapDays
-        overstatedDevices = payments.overstated.map(\.description)
+        overstatedDevices = payments.overstated.map(\.device.id.description)
         notes = Self.notes(on: file, payments)
     }
 
@@ -114,7 +114,6 @@ extension ImportResult {
             : Phrase(
                 "Payments to send again when their period has ended: {rows}.",
                 ["rows": file.blankRows])
-        let devices: PhraseValue = .abridged(payments.overstated.map(\.description))
         let remarks: [(count: Int, text: Phrase)] = [
             (
                 file.failedRows,
@@ -141,13 +140,22 @@ extension ImportResult {
                     "Late payments whose remaining days the portal records afterwards: {rows}.",
                     ["rows": payments.carriedRows])
             ),
-            (
-                payments.overstated.count,
-                Phrase(
-                    "Withdraw or replace the readings whose payment was taken back: {devices}.",
-                    ["devices": devices])
-            ),
+            (payments.overstated.count, advice(onUnpaidTimeOf: payments)),
         ]
         return remarks.filter { $0.count > 0 }.map(\.text)
+    }
+
+    /// Only a portal knows all payments, and so which days to keep.
+    private static func advice(onUnpaidTimeOf payments: PaymentImport) -> Phrase {
+        let periods: PhraseValue = .abridged(payments.overstated.flatMap(\.periods))
+        return payments.isKept
+            ? Phrase(
+                """
+                Readings cover time that is no longer paid: {periods}. To correct them, send \
+                these payments again as a correction (replace=yes).
+                """, ["periods": periods])
+            : Phrase(
+                "Withdraw or replace the readings whose payment was taken back: {devices}.",
+                ["devices": periods])
     }
 }

@@ -17,6 +17,10 @@ package struct PaymentImport: Sendable {
         package fileprivate(set) var payments: [PaymentHistory.Payment]
         /// The time that the import itself records, or reports as refused.
         package fileprivate(set) var handled: RangeSet<Timestamp> = .init()
+        /// The time that counts as handled no more: it is unpaid, or its reading has to go.
+        package fileprivate(set) var reopened: RangeSet<Timestamp> = .init()
+        /// The new ``Intake/PaymentHistory/unpaid``.
+        package fileprivate(set) var unpaid: RangeSet<Timestamp> = .init()
     }
 
     private typealias Reading = (period: Range<Timestamp>, energy: WattHours)
@@ -29,21 +33,23 @@ package struct PaymentImport: Sendable {
         let periods: [Timestamp: Range<Timestamp>]
         let earlier: Set<Timestamp>
         /// The time that was paid before this file, and no longer is.
-        let unpaid: RangeSet<Timestamp>
+        let dropped: RangeSet<Timestamp>
         let paid: RangeSet<Timestamp>
         let old: PaymentHistory
+        let sender: AccountID
 
         init(
             _ facts: ResolvedDevice, _ rows: [PaymentFile.Payment], after old: PaymentHistory,
-            addsUp: Bool
+            addsUp: Bool, sender: AccountID
         ) {
+            self.sender = sender
             self.facts = facts
             self.rows = rows
             self.old = old
             let hash: Digest = DeviceNaming.hash(of: rows[0].device, owner: facts.owner)
             payer = Payer(
                 device: .init(facts.id, owner: facts.owner, nameHash: hash), addsUp: addsUp,
-                payments: rows.map(\.entry))
+                payments: rows.map { $0.entry(from: sender) })
             var history: PaymentHistory = old
             history.add(payer.payments)
             earlier = Set((old.sent + old.inbox).map(\.paid))
@@ -53,20 +59,27 @@ package struct PaymentImport: Sendable {
             // Most files only add payments. An early one cuts another short, which is no mistake.
             let isChanged: Bool =
                 !history.sent.starts(with: old.sent) || rows.contains { $0.days == 0 }
-            let reversed: [Range<Timestamp>] = rows.filter { $0.days == 0 }.map {
-                $0.start..<Timestamp($0.start.rawValue + 1)
-            }
-            unpaid =
+            dropped =
                 isChanged
-                ? RangeSet(PaidTime.periods(of: old.days, addsUp: addsUp).map(\.period) + reversed)
+                ? RangeSet(PaidTime.periods(of: old.days, addsUp: addsUp).map(\.period))
                     .subtracting(paid) : .init()
+        }
+
+        /// Adds the readings of reversed payments that were recorded elsewhere.
+        func dropped(among recorded: [Reading]) -> RangeSet<Timestamp> {
+            let reversed: Set<Timestamp> = .init(
+                rows.filter { $0.days == 0 && !paid.contains($0.start) }.map(\.start))
+            let periods: [Range<Timestamp>] = recorded.map(\.period).filter {
+                reversed.contains($0.lowerBound)
+            }
+            return dropped.union(RangeSet(periods).subtracting(paid))
         }
 
         /// The rows that give a known id another time.
         var moved: [PaymentFile.Payment] {
             rows.filter { row in
-                row.days > 0 && row.entry.id > 0
-                    && old.sent.contains { $0.id == row.entry.id && $0.paid != row.start }
+                row.days > 0 && row.id > 0
+                    && old.sent.contains { $0.id == row.id && $0.paid != row.start }
             }
         }
 
@@ -87,6 +100,7 @@ package struct PaymentImport: Sendable {
             let own: [Timestamp] = rows.flatMap {
                 [$0.start, periods[$0.start]?.upperBound ?? $0.start]
             }
+            let unpaid: RangeSet<Timestamp> = dropped.union(old.unpaid)
             let times: [Timestamp] =
                 (own + unpaid.ranges.flatMap { [$0.lowerBound, $0.upperBound] }).sorted()
             return DevicePeriod(facts.id, from: times[0], to: times[times.count - 1])
@@ -108,7 +122,7 @@ package struct PaymentImport: Sendable {
     private(set) var carriedRows: Int = 0
     package private(set) var payers: [Payer] = []
     /// The devices with readings whose payment was reversed or changed.
-    private(set) var overstated: [DeviceID] = []
+    private(set) var overstated: [UnpaidReadings] = []
     private var rule: PaymentEnergy
     private let client: NodeClient
     let isKept: Bool
@@ -122,14 +136,24 @@ package struct PaymentImport: Sendable {
         let byDevice: [[PaymentFile.Payment]] = Dictionary(
             grouping: file.reversals + file.payments, by: \.device
         ).values.sorted { $0[0].line < $1[0].line }
-        try await deriveAll(byDevice, recorded)
+        var sender: AccountID = recorded.owner
+        if let key = recorded.senderKey { sender = try await client.get(.key(key)).account }
+        try await deriveAll(byDevice, from: sender, recorded)
     }
 
-    private mutating func deriveAll(_ byDevice: [[PaymentFile.Payment]], _ recorded: RecordedReads)
-        async throws
-    {
+    mutating func forget(corrected names: Set<ExternalID>) {
+        let devices: Set<DeviceID> = .init(names.compactMap { resolved[$0]?.id })
+        overstated.removeAll { devices.contains($0.device.id) }
+        for index in payers.indices where devices.contains(payers[index].device.id) {
+            payers[index].unpaid = .init()
+        }
+    }
+
+    private mutating func deriveAll(
+        _ byDevice: [[PaymentFile.Payment]], from sender: AccountID, _ recorded: RecordedReads
+    ) async throws {
         try await forEachAhead(byDevice.batched(upTo: DevicePeriod.requestLimit), atMost: 3) {
-            try await Self.lookUp($0, recorded)
+            try await Self.lookUp($0, from: sender, recorded)
         } take: { _, batch in
             for row in batch.tooFarAhead where row.days > 0 {
                 file.refuse(row, Phrase("The payment’s time is over a month ahead."))
@@ -140,18 +164,15 @@ package struct PaymentImport: Sendable {
             }
             for device in batch.devices {
                 resolved[device.rows[0].device] = device.facts
-                let readings: [Reading] = batch.readings[device.facts.id, default: []].map {
-                    ($0.row.start..<$0.row.end, $0.row.energy)
-                }
-                try await derive(
-                    device, readings.sorted { $0.period.lowerBound < $1.period.lowerBound })
+                let reads: [RecordedReads.Read] = batch.readings[device.facts.id, default: []]
+                try await take(device, reads.sorted { $0.row.start < $1.row.start })
             }
         }
     }
 
-    private static func lookUp(_ batch: [[PaymentFile.Payment]], _ source: RecordedReads)
-        async throws -> Batch
-    {
+    private static func lookUp(
+        _ batch: [[PaymentFile.Payment]], from sender: AccountID, _ source: RecordedReads
+    ) async throws -> Batch {
         var recorded: RecordedReads = source
         let client: NodeClient = source.client
         var found: Batch = .init()
@@ -174,15 +195,17 @@ package struct PaymentImport: Sendable {
             try await recorded.earlierPayments?(known.map(\.facts.id)) ?? [:]
         found.devices = known.map {
             Device(
-                $0, $1, after: histories[$0.id, default: .init()], addsUp: adding.contains($0.owner)
-            )
+                $0, $1, after: histories[$0.id, default: .init()],
+                addsUp: adding.contains($0.owner), sender: sender)
         }
         found.readings = try await recorded.reads(touching: found.devices.map(\.span))
         return found
     }
 
-    private mutating func derive(_ device: Device, _ recorded: [Reading]) async throws {
-        if recorded.contains(where: { !device.unpaid.isDisjoint(RangeSet($0.period)) }) {
+    private mutating func take(_ device: Device, _ reads: [RecordedReads.Read]) async throws {
+        let recorded: [Reading] = reads.map { ($0.period, $0.row.energy) }
+        let dropped: RangeSet<Timestamp> = device.dropped(among: recorded)
+        if recorded.contains(where: { !dropped.isDisjoint(RangeSet($0.period)) }) {
             // Recording the new time as well would count the payment twice.
             let moved: [PaymentFile.Payment] = device.moved
             for row in moved {
@@ -196,14 +219,54 @@ package struct PaymentImport: Sendable {
             }
             if rest.isEmpty { return }
             guard moved.isEmpty else {
-                return try await derive(
-                    Device(device.facts, rest, after: device.old, addsUp: device.payer.addsUp),
-                    recorded)
+                return try await take(
+                    Device(
+                        device.facts, rest, after: device.old, addsUp: device.payer.addsUp,
+                        sender: device.sender), reads)
             }
-            overstated.append(device.facts.id)
         }
-        let valid: [Reading] = device.withoutShortened(recorded)
         var payer: Payer = device.payer
+        let claimed: RangeSet<Timestamp> = try await derive(device, recorded, &payer)
+        let unpaid: RangeSet<Timestamp> = dropped.union(device.old.unpaid.subtracting(device.paid))
+        let wrong: [RecordedReads.Read] = reads.filter { !unpaid.isDisjoint(RangeSet($0.period)) }
+        let wrongTime: RangeSet<Timestamp> = .init(wrong.map(\.period))
+        payer.unpaid = unpaid.intersection(wrongTime)
+        payer.reopened = unpaid.union(wrongTime)
+        if isKept, !payer.payments.isEmpty { payers.append(payer) }
+        guard !wrong.isEmpty else { return }
+        var found: UnpaidReadings = .init(
+            device: device.facts, row: device.rows[0], time: payer.unpaid)
+        // A command's file may lack payments, so it cannot tell which days to keep.
+        for read in wrong where isKept && claimed.isDisjoint(RangeSet(read.period)) {
+            if let paid = try await paidPart(of: read, device) { found.replacements.append(paid) }
+        }
+        overstated.append(found)
+    }
+
+    /// Nil for a reading of a meter.
+    private mutating func paidPart(of read: RecordedReads.Read, _ device: Device) async throws
+        -> Replacement?
+    {
+        guard let details = try await rule.details(of: device.facts, at: read.row.start, client)
+        else { return nil }
+        let row: PaymentFile.Payment = device.rows[0]
+        let parts: RangeSet<Timestamp> = device.paid.intersection(RangeSet(read.period))
+        let records: [Intake.ReadRecord] = parts.ranges.map {
+            Intake.ReadRecord(
+                line: row.line, externalID: row.device, start: $0.lowerBound, end: $0.upperBound,
+                nanoWattHours: NanoWattHours(rule.energy($0, details)), kind: .history,
+                isKindTold: false
+            ).placed(registered: device.facts.registered, commissioned: device.facts.commissioned)
+        }
+        return Replacement(records: records, old: [read])
+    }
+
+    /// - Returns: the time for which the rows have new readings.
+    private mutating func derive(_ device: Device, _ recorded: [Reading], _ payer: inout Payer)
+        async throws -> RangeSet<Timestamp>
+    {
+        let valid: [Reading] = device.withoutShortened(recorded)
+        var claimed: RangeSet<Timestamp> = .init()
         var previous: (start: Timestamp, readings: [Reading])?
         for row in device.rows where row.days > 0 {
             guard let period = device.periods[row.start] else {
@@ -219,7 +282,7 @@ package struct PaymentImport: Sendable {
                     Phrase(
                         "{device} measures what it generates: send its readings instead",
                         ["device": device.facts.id.description]))
-                payer.payments.removeAll { $0 == row.entry }
+                payer.payments.removeAll { $0 == row.entry(from: device.sender) }
                 continue
             }
             if let previous, previous.start == row.start {
@@ -234,8 +297,9 @@ package struct PaymentImport: Sendable {
             file.derive(new, from: row)
             if !new.isEmpty, !near.isEmpty, device.isCarried(row) { carriedRows += 1 }
             previous = (row.start, new)
+            for reading in new { claimed.insert(contentsOf: reading.period) }
         }
-        if isKept, !payer.payments.isEmpty { payers.append(payer) }
+        return claimed.subtracting(RangeSet(valid.map(\.period)))
     }
 
     /// Readings also show payments that neither this file nor the portal has.

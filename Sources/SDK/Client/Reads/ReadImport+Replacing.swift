@@ -89,7 +89,7 @@ extension ReadImport {
             remedy: .withdraw(entries: Set(part.flatMap(\.old).map(\.entry.rawValue)).sorted()))
     }
 
-    private static func notWithdrawn(_ reason: FailureReason) -> ImportProblem {
+    static func notWithdrawn(_ reason: FailureReason) -> ImportProblem {
         let advice: Phrase? =
             switch reason.code {
             case .notOwner, .spent:

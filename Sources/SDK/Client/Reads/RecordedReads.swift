@@ -47,6 +47,8 @@ package struct RecordedReads: Sendable {
     package internal(set) var paymentImport: PaymentImport?
     /// Set by a portal, which keeps payments.
     package var earlierPayments: PaymentImport.Earlier?
+    /// The key that sends a file of payments. Without one, ``owner`` counts as their sender.
+    package var senderKey: PublicKey?
     /// Whose the rows are where a file names no device at all.
     package var unnamed: ExternalID?
     /// False for a preview, which needs only the public port and so makes a request per device.

@@ -9,6 +9,8 @@ package struct PaymentHistory: Equatable, Sendable {
         package let paid: Timestamp
         /// 0 if it was reversed, and ``failed`` if it never arrived.
         package let days: Int
+        /// The account that sent it first; 0 for an inbox.
+        package fileprivate(set) var sender: AccountID
 
         package static let failed: Int = -1
 
@@ -19,7 +21,8 @@ package struct PaymentHistory: Equatable, Sendable {
                 : Digest.sha256(Array(text.utf8)).bytes.prefix(7).reduce(1) { $0 << 8 | UInt64($1) }
         }
 
-        package init(id: UInt64 = 0, paid: Timestamp, days: Int) {
+        package init(id: UInt64 = 0, paid: Timestamp, days: Int, sender: AccountID = .init(0)) {
+            self.sender = sender
             self.id = id
             self.paid = paid
             self.days = days
@@ -29,6 +32,8 @@ package struct PaymentHistory: Equatable, Sendable {
     /// Those of files and tokens.
     package var sent: [Payment] = []
     package var inbox: [Payment] = []
+    /// Time that lost its payment, and still had a reading after the latest upload.
+    package var unpaid: RangeSet<Timestamp> = .init()
 
     package init() {}
 
@@ -39,8 +44,9 @@ package struct PaymentHistory: Equatable, Sendable {
             payment.id > 0 ? UInt128(payment.id) << 64 : UInt128(payment.paid.rawValue)
         }
         var places: [UInt128: Int] = .init(zip(sent.map(key), 0...)) { $1 }
-        for payment in payments {
+        for var payment in payments {
             if let index = places[key(payment)] {
+                payment.sender = sent[index].sender
                 if payment.id == 0 || sent[index].days != 0 { sent[index] = payment }
             } else {
                 places[key(payment)] = sent.count
@@ -52,6 +58,7 @@ package struct PaymentHistory: Equatable, Sendable {
 
     /// The days that were paid at each time. Payments of one time add up only if their ids tell
     /// them apart, so one that comes by two ways counts once, and a reversal by either way holds.
+    /// Each sender is a way, since it has ids of its own.
     package var days: [(paid: Timestamp, days: Int)] {
         var found: [Timestamp: Int] = [:]
         // The same id may come with a slightly different time.
@@ -61,8 +68,9 @@ package struct PaymentHistory: Equatable, Sendable {
         let inbox: [Payment] = inbox.map {
             Payment(paid: times[$0.id, default: $0.paid], days: $0.days)
         }
-        for way in [sent.filter { $0.id > 0 }, sent.filter { $0.id == 0 }, inbox] where !way.isEmpty
-        {
+        let senders: [AccountID: [Payment]] = .init(
+            grouping: sent.filter { $0.id > 0 }, by: \.sender)
+        for way in Array(senders.values) + [sent.filter { $0.id == 0 }, inbox] where !way.isEmpty {
             found.merge(Dictionary(way.map { ($0.paid, $0.days) }, uniquingKeysWith: +)) {
                 min($0, $1) == 0 ? 0 : max($0, $1)
             }
