@@ -103,7 +103,7 @@ struct RecallTests {
     }
 
     @Test(
-        "A recall takes over what it skipped once the other one has ended", arguments: [true, false]
+        "A recall takes over what it skipped once the other has ended", arguments: [true, false]
     )
     mutating func takingOver(isDismissed: Bool) throws {
         let first = try ledger.recall([serials(5, 40)])
