@@ -3,9 +3,9 @@
 import glob
 import json
 import os
-import unittest
 
 from harness import processes
+from harness.assertions import FieldAssertions
 from harness.running_network import RunningNetwork
 from harness.settings import ROOT
 from harness.single_node import Network
@@ -13,7 +13,7 @@ from harness.single_node import Network
 MONTHS = {"june": "2025-06-01,2025-07-01", "july": "2025-07-01,2025-08-01", "august": "2025-08-01,2025-09-01"}
 
 
-class AttestedNetwork(unittest.TestCase):
+class AttestedNetwork(FieldAssertions):
     """A developer A2, a buyer A3, an auditor A4, a metering operator A5 and a registrar A6."""
 
     rules = 7

@@ -136,9 +136,5 @@ class ClaimNetwork(AttestedNetwork):
     def policy(self, **members: object) -> list[str]:
         return ["--policy", self.write("policy.json", json.dumps({"name": "Our own", **members}))]
 
-    def assertHas(self, found: dict, **expected: object) -> None:
-        """None stands for a missing member."""
-        self.assertEqual({name: found.get(name) for name in expected}, expected)
-
     def assertOnPage(self, text: str) -> None:
         self.assertIn(text, self.files["report.html"].decode())

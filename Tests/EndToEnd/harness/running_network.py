@@ -6,9 +6,9 @@ import json
 import os
 import pty
 import shutil
-import unittest
 
 from harness import processes
+from harness.assertions import FieldAssertions
 from harness.settings import DREC
 from harness.single_node import Network
 
@@ -17,7 +17,7 @@ REFUSED, FAILED, USAGE = 1, 2, 64
 TRIAL_PACE = ("--minimum-delay-seconds", "0", "--history-limit-seconds", "316224000")
 
 
-class RunningNetwork(unittest.TestCase):
+class RunningNetwork(FieldAssertions):
     """A network of one authority with an aggregator A2, a buyer A3 and a developer A4."""
 
     #: Options of `drec network new`.

@@ -12,5 +12,8 @@ package protocol ProgressQueries {
     func milestones(of account: AccountID, at time: Timestamp) throws -> AccountMilestones
     /// The device papers that an account has sent or received, with their replies, newest first.
     func papers(of party: AccountID) throws -> [DocumentRecord]
+    /// An account's delegations by delegate, those that ended too.
+    func delegations(of account: AccountID, after: AccountID?, limit: Int) throws
+        -> [DelegationRecord]
     var ledgerState: any StateReader { get }
 }

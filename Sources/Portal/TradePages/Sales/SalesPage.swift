@@ -245,9 +245,11 @@ struct SalesPage: VisitorPage {
         async throws -> Bool
     {
         if let changed = seller?.sponsorChanged, changed >= document.time { return true }
-        let delegations: [V1.Delegation] = try await client.all(.delegations(of: document.author))
-        let changes: [LogIndex] =
-            delegations.map(\.validFromEntry) + delegations.compactMap(\.validUntilEntry)
-        return changes.contains { $0 > document.entry }
+        let delegations: [DelegationRecord] = try await pages.node.chain.read {
+            try $0.delegations(of: document.author, after: nil, limit: .max)
+        }
+        return delegations.contains {
+            max($0.value.addedAt, $0.value.removedAt) > document.entry.rawValue
+        }
     }
 }
