@@ -126,7 +126,7 @@ struct TokenRoutes: Sendable {
                 .unauthorized,
                 """
                 Send a token: Authorization: Bearer drec_…. An administrator creates one under \
-                People; a revoked token no longer works.
+                People; a revoked or expired token no longer works.
                 """)
         }
         return TokenRequest(
