@@ -5,6 +5,9 @@ import subprocess
 
 import pytest
 
+# Failed assertions then show their values in the shared stories too.
+pytest.register_assert_rewrite("harness.pilot", "harness.aggregator_journey", "harness.irec_journey")
+
 SLOW_FOLDERS = ("packaging", "portal")
 
 

@@ -13,7 +13,7 @@ import secrets
 
 import jsonschema
 
-from harness.portal_client import PASSWORD, Client
+from harness.portal_client import PASSWORD
 from harness.processes import poll
 from harness.settings import ROOT, SEED
 
@@ -27,8 +27,8 @@ YIELDS = {row[0]: row for row in csv.reader((pathlib.Path(ROOT) / "Genesis/yield
 class Program:
     """Sends only requests that the OpenAPI document describes, and checks their responses by it."""
 
-    def __init__(self, port, token):
-        self.client = Client(port)
+    def __init__(self, member, token):
+        self.client = member.browser()
         self.headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
         self.document = json.loads(self.client.ask("GET", "/openapi.json")[2])
 
@@ -95,11 +95,11 @@ class AggregatorJourney:
         self.node = network.first.observer
         self.people = people
         self.ids = {name: signs.split()[-1] for name, signs in people.items()}
-        self.port = network.first.port + 2
+        self.member = network.first
         self.users = {name: self.join(name) for name in people}
-        self.program = Program(self.port, self.users["aggregator"].token(roles="clients"))
+        self.program = Program(self.member, self.users["aggregator"].token(roles="clients"))
         assert self.program.send(self.ids["aggregator"], "registry-tasks")["items"] == []
-        self.buyer = Program(self.port, self.users["buyer"].token(roles="trading"))
+        self.buyer = Program(self.member, self.users["buyer"].token(roles="trading"))
         self.chance = random.Random(SEED)
         self.first_day = network.today
         self.clients = {}
@@ -110,7 +110,7 @@ class AggregatorJourney:
 
     def join(self, name):
         link = self.node.drec(f"portal invite {name} --config node/node.json" + self.people[name]).stdout.strip()
-        user = Client(self.port)
+        user = self.member.browser()
         assert user.join(link, f"payg-{name}")[0] == 303
         return user
 
@@ -320,11 +320,11 @@ class AggregatorJourney:
         client = self.clients["HTI"]
         key = self.node.get(f"/v1/accounts/{client}")["keys"][0]
         page = self.logged_in("aggregator").ask("POST", "/my/clients", {"link": key})[2]
-        self.users["client"] = Client(self.port)
+        self.users["client"] = self.member.browser()
         self.users["client"].join(re.search(r"code=[\w-]+", page)[0], "payg-client")
         change = {"do": "account-sponsor", "to": self.ids["rival"], "sure": "yes"}
         assert self.users["client"].ask("POST", "/my/keys", change)[0] == 422
-        rival = Program(self.port, self.logged_in("rival").token(roles="clients"))
+        rival = Program(self.member, self.logged_in("rival").token(roles="clients"))
         rival.send(self.ids["rival"], "account-sponsor", {"client": client})
         assert self.users["client"].ask("POST", "/my/keys", change)[0] == 303
         self.program.send(client, "earnings", status=403)

@@ -12,6 +12,7 @@ import urllib.request
 from harness import processes
 from harness.cluster import bare_environment
 from harness.kill_steps import build_library
+from harness.portal_client import Client
 from harness.processes import PATIENCE, poll
 from harness.settings import DREC, ROOT
 
@@ -29,11 +30,27 @@ def number_in(done):
     return re.search(r"(?:#|number )(\d+)", done.stdout)[1]
 
 
+class Checkout:
+    """A member's machine that runs the program under test where it was built."""
+
+    genesis_tables = f"{ROOT}/Genesis"
+
+    def command(self, home):
+        return [DREC]
+
+    def unit(self):
+        return pathlib.Path(ROOT, "Network/drec-node.service").read_text()
+
+    def browser(self, port):
+        return Client(port)
+
+
 class Service:
     """One of the package's two services, and its user's shell."""
 
-    def __init__(self, consortium, home, port):
+    def __init__(self, consortium, machine, home, port):
         self.consortium = consortium
+        self.machine = machine
         self.home = home
         self.port = port
         self.process = None
@@ -45,7 +62,9 @@ class Service:
     def drec(self, line, code=0, **environment):
         ports = {"DREC_PUBLIC": f"http://127.0.0.1:{self.port}", "DREC_MEMBER": f"http://127.0.0.1:{self.port + 1}"}
         done = processes.run(
-            [DREC, *shlex.split(line)], cwd=self.home, env={**self.consortium.environment, **ports, **environment}
+            [*self.machine.command(self.home), *shlex.split(line)],
+            cwd=self.home,
+            env={**self.consortium.environment, **ports, **environment},
         )
         assert code in (None, done.returncode), f"{line}: {done.returncode}\n{done.stdout}{done.stderr}"
         return done
@@ -55,17 +74,21 @@ class Service:
 
     def start(self, by_hand=None):
         """Starts as the unit does. A start by hand has no environment file."""
-        unit = pathlib.Path(ROOT, "Network/drec-node.service").read_text()
+        unit = self.machine.unit()
         line = by_hand or re.search(r"ExecStart=\S+ (.*)", unit)[1].replace("/var/lib/drec", str(self.home))
         settings = {} if by_hand else dict(re.findall(r"(?m)^(\w+)=(.*)", self.environment_file.read_text()))
         with self.log.open("ab") as log:
             self.process = processes.start(
-                [DREC, *shlex.split(line)],
+                [*self.machine.command(self.home), *shlex.split(line)],
                 cwd=self.home,
                 stdout=log,
                 stderr=log,
                 env={**self.consortium.environment, **settings},
             )
+
+    def stop(self):
+        self.process.terminate()
+        assert self.process.wait(PATIENCE) == 0, self.log.read_text()
 
     def kill(self):
         processes.end(self.process)
@@ -98,11 +121,13 @@ class Member:
         self.name = name
         self.account = None
         self.port = processes.consecutive_ports(12)
-        machine = consortium.folder / name
-        self.authority = Service(consortium, machine / "drec", self.port + 10 * has_observer)
-        self.observer = Service(consortium, machine / "drec-observer", self.port) if has_observer else None
+        self.machine = consortium.new_machine()
+        disk = consortium.folder / name
+        self.authority = Service(consortium, self.machine, disk / "drec", self.port + 10 * has_observer)
+        self.observer = Service(consortium, self.machine, disk / "drec-observer", self.port) if has_observer else None
         self.services = [self.authority, self.observer] if has_observer else [self.authority]
         self.home = self.authority.home
+        self.observers_file = self.home / "node/observers"
         # Of a repeated option, the last value counts.
         own = f" --name {name} --legal-name '{name.title()} Ltd' --address 127.0.0.1:{self.port + 3}"
         self.authority.drec(manual(page, "network join") + own + " --initiative" * (name == "first"))
@@ -114,6 +139,13 @@ class Member:
     @property
     def ports(self):
         return f" --public-port {self.port} --member-port {self.port + 1}"
+
+    @property
+    def portal_port(self):
+        return self.port + 2
+
+    def browser(self):
+        return self.machine.browser(self.portal_port)
 
     def init_line(self):
         line = manual("Install", "node init .* --request", {"/var/lib/": f"{self.home.parent}/"})
@@ -136,7 +168,7 @@ class Consortium:
         (self.folder / "clock").write_bytes(bytes(8))
         self.environment = {
             **bare_environment(),
-            "LD_PRELOAD": build_library("later_clock"),
+            "LD_PRELOAD": shutil.copy(build_library("later_clock"), self.folder),
             "CLOCK_FILE": str(self.folder / "clock"),
         }
         self.members = {name: Member(self, name, name in with_observers) for name in names}
@@ -164,9 +196,15 @@ class Consortium:
     def today(self):
         return datetime.datetime.now(datetime.UTC).date() + datetime.timedelta(self.days)
 
+    def new_machine(self):
+        return Checkout()
+
+    def create_nodes(self, member):
+        member.authority.drec(member.init_line())
+
     def start(self):
         for member in self.members.values():
-            member.authority.drec(member.init_line())
+            self.create_nodes(member)
             for service in member.services:
                 service.start()
         for service in self.running:

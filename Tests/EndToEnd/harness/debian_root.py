@@ -3,6 +3,7 @@
 DREC_ROOTS may name a folder with untouched results of debootstrap, such as `bookworm`. Those are copied instead.
 """
 
+import copy
 import os
 import pathlib
 import re
@@ -50,10 +51,18 @@ class DebianRoot:
         (self.path / "etc/dpkg/dpkg.cfg.d/throwaway").write_text("force-unsafe-io\n")
         (self.path / "etc/apt/apt.conf.d/no-translations").write_text('Acquire::Languages "none";\n')
 
+    def copy(self):
+        other = copy.copy(self)
+        other.path = pathlib.Path(processes.folder("drec-root-"), self.path.name)
+        processes.run(["cp", "--archive", self.path, other.path], check=True)
+        return other
+
     def lend_swift_runtime(self, program):
         """Copies the toolchain's shared libraries that a debug build needs. A release needs none."""
         for library in re.findall(r"=> /(\S+/swift/linux/\S+)", processes.run(["ldd", program], check=True).stdout):
             (self.path / library).parent.mkdir(parents=True, exist_ok=True)
+            # Running programs have the old file mapped.
+            (self.path / library).unlink(missing_ok=True)
             shutil.copy(f"/{library}", self.path / library)
 
     def run(self, *command):

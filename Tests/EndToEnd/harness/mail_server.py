@@ -28,7 +28,7 @@ class MailServer:
         certificate, key = self.home / "certificate", self.home / "key"
         processes.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
                        "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1", "-out", certificate,
-                       "-keyout", key], check=True)
+                       "-keyout", key, "-days", "3650"], check=True)
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(certificate, key)
         self.write_settings(host="127.0.0.1", port=self.port, tls_trust_file=certificate)

@@ -10,22 +10,20 @@ import random
 import re
 import shutil
 
-import pytest
 from harness.aggregator_journey import AggregatorJourney
 from harness.consortium import Consortium, Member, manual, number_in
 from harness.irec_journey import IRECJourney, days_to_february
-from harness.portal_client import PASSWORD, Client
+from harness.portal_client import PASSWORD
 from harness.processes import poll
-from harness.settings import ROOT, SEED
+from harness.settings import SEED
 
-pytestmark = pytest.mark.heavy
 #: The short form sends each season's readings in one file, the long form in five.
 FILES_PER_SEASON = 1 if os.environ.get("DREC_TIER") == "quick" else 5
-PLANTS = {
-    "D1": ("KEN", -0.1, 34.8, "Africa/Nairobi"),
-    "D2": ("IND", 25.6, 85.1, "Asia/Kolkata"),
-    "D3": ("HTI", 18.5, -72.3, "America/Port-au-Prince"),
-}
+PLANTS = (
+    ("KEN", -0.1, 34.8, "Africa/Nairobi"),
+    ("IND", 25.6, 85.1, "Asia/Kolkata"),
+    ("HTI", 18.5, -72.3, "America/Port-au-Prince"),
+)
 CENTS_PER_MWH = 2_500
 
 
@@ -35,6 +33,9 @@ class Pilot(Consortium):
         self.south = self.members["south"]
         self.chance = random.Random(SEED)
         self.next_day = self.today + datetime.timedelta(1)
+        #: The seller's plants, by their device.
+        self.plants = {}
+        self.device_names = {}
         self.generated = collections.Counter()
         #: The kWh of each sale, by its number.
         self.sold = {}
@@ -44,6 +45,12 @@ class Pilot(Consortium):
     def act(self, service, line):
         self.catch_up(service)
         return service.drec(line)
+
+    def await_alerts(self, **services):
+        """Marks a staged failure, with the services that each alert is about. Only some pilots run Prometheus."""
+
+    def await_silence(self):
+        """Marks the end of the staged failures."""
 
     def admit(self, kind, name):
         self.first.authority.drec(manual("First-day", "account request", {"auditor": kind, "Clear View Audits": name}))
@@ -58,9 +65,14 @@ class Pilot(Consortium):
         done = sponsor.sign(f"account register --kind {kind} --name {name or kind} --country KEN --new-key {key}")
         return f" --key {key} --account {done.stdout.split()[0]}"
 
+    def register_device(self, node, name, options):
+        device = re.search(r"\bD\d+\b", self.act(node, f"device register --external-id {name} {options}").stdout)[0]
+        self.device_names[device] = name
+        return device
+
     def log_in(self, member, login, signs):
         link = self.act(member.observer, manual("Configure", "portal invite") + signs).stdout.strip()
-        person = Client(member.port + 2)
+        person = member.browser()
         person.join(link, login)
         return person
 
@@ -69,13 +81,20 @@ class Pilot(Consortium):
             poll(service.operation, lambda service=service: len(service.operation()["authorities"]) == count)
             service.await_connections(count)
 
-    def the_first_day_needs_no_notice(self):
+    def admit_reviewers(self):
         self.auditor = self.admit("auditor", "Clear View Audits")
         self.metering = self.admit("metering-operator", "Rift Metering")
         self.registrar = self.admit("registry", "Example Registry")
-        registrar = self.registrar.split()[-1]
-        line = manual("First-day", "programme set", {"/usr/share/drec/genesis": f"'{ROOT}/Genesis'", "A7": registrar})
-        self.approve(number_in(self.first.sign(line)), "south", "east")
+
+    def name_registrar(self):
+        own = {"/usr/share/drec/genesis": f"'{self.first.machine.genesis_tables}'", "A7": self.registrar.split()[-1]}
+        self.approve(number_in(self.first.sign(manual("First-day", "programme set", own))), "south", "east")
+
+    def the_first_day_needs_no_notice(self):
+        self.admit_reviewers()
+        self.name_registrar()
+
+    def users_come_in(self):
         self.seller = self.register("developer", self.south)
         self.buyer = self.register("buyer", self.first)
         self.log_in(self.south, "sam", self.seller)
@@ -83,16 +102,18 @@ class Pilot(Consortium):
         assert "unsafe" not in self.first.observer.drec(manual("Install", "node status")).stdout
 
     def an_auditor_approves_three_plants(self):
-        for country, latitude, longitude, _ in PLANTS.values():
-            self.act(
+        for country, latitude, longitude, zone in PLANTS:
+            device = self.register_device(
                 self.south.observer,
-                f"device register --external-id {country} --capacity-kw 20 --country {country} "
+                country,
+                f"--capacity-kw 20 --country {country} "
                 f"--commissioned 2024-01-01 --latitude {latitude} --longitude {longitude}" + self.seller,
             )
+            self.plants[device] = (country, zone)
         papers = self.act(
             self.south.observer,
             f"document send --to {self.auditor.split()[-1]} --subject Plants "
-            "--devices D1..3 --note Visited --own-attributes yes" + self.seller,
+            f"--devices {','.join(self.plants)} --note Visited --own-attributes yes" + self.seller,
         )
         reviewer = self.log_in(self.first, "rita", self.auditor)
         step = f'primary" href="/my/papers/{number_in(papers)}"'
@@ -102,7 +123,7 @@ class Pilot(Consortium):
         self.project = number_in(
             self.act(
                 self.south.observer,
-                "project publish --name Kisumu --devices D1 --story School "
+                f"project publish --name Kisumu --devices {next(iter(self.plants))} --story School "
                 f"--price {CENTS_PER_MWH / 100} --currency EUR --consent yes" + self.seller,
             )
         )
@@ -112,7 +133,7 @@ class Pilot(Consortium):
             self.pass_days(120 // FILES_PER_SEASON)
             rows = ["device,date,timezone,Generation (Wh)"]
             while self.next_day < self.today - datetime.timedelta(1):
-                for device, (country, _, _, zone) in PLANTS.items():
+                for device, (country, zone) in self.plants.items():
                     energy = self.chance.randrange(45_000, 65_000)
                     self.generated[device] += energy
                     rows.append(f"{country},{self.next_day},{zone},{energy}")
@@ -147,7 +168,7 @@ class Pilot(Consortium):
             "both sides log the refusal",
             lambda: "not admitted" in fifth.authority.log.read_text() and key in self.first.authority.log.read_text(),
         )
-        with (self.first.home / "node/observers").open("a") as file:
+        with self.first.observers_file.open("a") as file:
             print(key, file=file)
         fifth.authority.await_connections(4)
         self.act(fifth.authority, manual("Authorities", "account request"))
@@ -191,6 +212,8 @@ class Pilot(Consortium):
         poll("the profile leaves the member", lambda: self.first.authority.drec(profile, None).returncode == 0)
         for service in self.south.services:
             service.kill()
+        self.await_alerts(DrecNodeGone=self.south.services, DrecAuthorityAway=self.first.services)
+        for service in self.south.services:
             shutil.rmtree(service.home)
             service.home.mkdir()
             service.drec(page("node restore .* --to", service))
@@ -200,13 +223,15 @@ class Pilot(Consortium):
             "the observer knows that its authority is silent",
             lambda: "NOT SIGNING" in self.south.observer.drec("node status", None).stdout,
         )
+        self.await_alerts(DrecSignsNothing=[self.south.authority], DrecOwnAuthorityFails=[self.south.observer])
         self.south.authority.kill()
         self.south.authority.start(by_hand=manual("Back-up-and-restore", "node run"))
         self.await_seats(4)
         self.a_sale_crosses_members(self.first.observer, 200)
         self.south.observer.await_troubles()
+        self.await_silence()
         poll("the profile comes back", lambda: self.south.observer.drec(profile, None).returncode == 0)
-        assert Client(self.south.port + 2).ask("POST", "/my/login", {"login": "sam", "password": PASSWORD})[0] == 303
+        assert self.south.browser().ask("POST", "/my/login", {"login": "sam", "password": PASSWORD})[0] == 303
 
     def the_buyer_reports(self):
         node = self.first.observer
@@ -222,15 +247,14 @@ class Pilot(Consortium):
         node.drec("verify claim.zip --genesis node/genesis.json")
         assert node.get("/v1/totals")["redeemedKilowattHours"] == 500
 
-    def report_month(self, device, months_ago, kilowatt_hours):
+    def report_month(self, device, months_ago, kilowatt_hours, signs):
         start = self.today - datetime.timedelta(31 * months_ago)
-        row = f"plant-{device},{start},{start + datetime.timedelta(30)},{kilowatt_hours}000"
+        row = f"{self.device_names[device]},{start},{start + datetime.timedelta(30)},{kilowatt_hours}000"
         (self.folder / "month.csv").write_text(f"device,start,end,wh\n{row}\n")
-        self.act(self.first.observer, f"readings submit {self.folder}/month.csv" + self.cheat)
+        self.act(self.first.observer, f"readings submit {self.folder}/month.csv" + signs)
         self.generated[device] += 1_000 * kilowatt_hours
 
     def a_cheat_cannot_stop_its_recall(self):
-        """D4 is invented, and D5 is real."""
         node = self.first.observer
         self.cheat = self.register("developer", self.first, "cheat")
         large, small = (self.register("buyer", self.first, name) for name in ("large", "small"))
@@ -241,37 +265,40 @@ class Pilot(Consortium):
             lots = [node.get(f"/v1/lots?owner={owner}")["items"] for owner in owners]
             return [sum(lot["kilowattHours"] for lot in own if lot["standing"] == "available") for own in lots]
 
-        for number in (4, 5):
-            self.act(
+        invented, real = (
+            self.register_device(
                 node,
-                f"device register --external-id plant-D{number} --capacity-kw 100 --country KEN "
+                f"plant-{number}",
+                "--capacity-kw 100 --country KEN "
                 f"--commissioned 2024-0{number}-01 --latitude -1.{number} --longitude 36.8" + self.cheat,
             )
+            for number in (4, 5)
+        )
         papers = node.drec(
-            f"document send --to {reviewers[0]} --subject Plants --devices D4..5 --note Both" + self.cheat
+            f"document send --to {reviewers[0]} --subject Plants --devices {invented},{real} --note Both" + self.cheat
         )
         node.drec(f"review approve {number_in(papers)} --from 2025-01-01" + self.auditor)
         # All of these months must lie in one year, since a replacement may not be older.
         first = 4 if self.today.month > 5 else self.today.month + 5
-        self.report_month("D4", first, 10_000)
+        self.report_month(invented, first, 10_000, self.cheat)
         node.drec(f"transfer 6000kWh --to {large.split()[-1]}" + self.cheat)
         node.drec(f"transfer 4000kWh --to {small.split()[-1]}" + self.cheat)
-        self.report_month("D5", first, 5_000)
-        recall = number_in(node.drec(f"recall open D4 --note Invented --to {reviewers[1]}" + self.auditor))
+        self.report_month(real, first, 5_000, self.cheat)
+        recall = number_in(node.drec(f"recall open {invented} --note Invented --to {reviewers[1]}" + self.auditor))
         for reviewer in reviewers:
             node.drec(f"account delegation set {reviewer} --roles attesting" + self.cheat)
         assert "814" in node.drec(f"transfer 1kWh --to {small.split()[-1]}" + self.cheat, 1).stderr
-        self.report_month("D4", first - 1, 11_000)
+        self.report_month(invented, first - 1, 11_000, self.cheat)
         self.paused += 11_000_000
         self.act(self.south.observer, f"recall confirm {recall} --yes" + self.metering)
         self.act(node, f"recall replace {recall}" + self.cheat)
         assert usable() == [0, 3_000, 2_000]
         self.pass_days(31)
         self.act(node, f"recall replace {recall} --settled --yes" + small)
-        self.report_month("D5", first, 4_000)
+        self.report_month(real, first, 4_000, self.cheat)
         node.drec(f"recall replace {recall}" + large)
         assert usable() == [1_000, 6_000, 2_000]
-        assert node.get("/v1/devices/D4")["waitingWattHours"] == self.paused
+        assert node.get(f"/v1/devices/{invented}")["waitingWattHours"] == self.paused
         node.drec(f"transfer 1000kWh --to {small.split()[-1]}" + self.cheat)
 
     def small_devices_earn_irecs(self):
@@ -316,20 +343,16 @@ class Pilot(Consortium):
             service.kill()
         node.drec("verify archive --genesis node/genesis.json")
 
-
-def test_a_year_of_a_pilot():
-    pilot = Pilot()
-    pilot.start()
-    pilot.the_first_day_needs_no_notice()
-    pilot.an_auditor_approves_three_plants()
-    pilot.a_season_passes()
-    pilot.a_sale_crosses_members(pilot.first.observer, 400)
-    pilot.a_fifth_member_joins_without_a_restart()
-    pilot.a_sale_crosses_members(pilot.members["fifth"].observer, 1_200)
-    pilot.a_member_leaves()
-    pilot.a_member_loses_its_disk()
-    pilot.the_buyer_reports()
-    pilot.a_cheat_cannot_stop_its_recall()
-    pilot.small_devices_earn_irecs()
-    pilot.an_aggregator_works_by_token()
-    pilot.the_books_agree()
+    def play_the_year(self):
+        self.users_come_in()
+        self.an_auditor_approves_three_plants()
+        self.a_season_passes()
+        self.a_sale_crosses_members(self.first.observer, 400)
+        self.a_fifth_member_joins_without_a_restart()
+        self.a_sale_crosses_members(self.members["fifth"].observer, 1_200)
+        self.a_member_leaves()
+        self.a_member_loses_its_disk()
+        self.the_buyer_reports()
+        self.a_cheat_cannot_stop_its_recall()
+        self.small_devices_earn_irecs()
+        self.an_aggregator_works_by_token()

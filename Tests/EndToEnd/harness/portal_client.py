@@ -90,8 +90,11 @@ class Client:
     def __init__(self, port):
         self.port, self.cookies, self.headers = port, {}, {}
 
+    def connect(self):
+        return http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
+
     def ask(self, method, path, values=None, headers=None, body=None):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
+        connection = self.connect()
         own = {"Cookie": "; ".join(f"{name}={value}" for name, value in self.cookies.items())}
         if values is not None:
             body = urllib.parse.urlencode(values)

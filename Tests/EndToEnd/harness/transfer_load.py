@@ -29,8 +29,9 @@ Transfer = collections.namedtuple("Transfer", "id entry attempts seconds")
 class TransferLoad:
     """Moves the D-RECs of one series to the buyer while it is entered, with one client for each member port."""
 
-    def __init__(self, ports, network_hash, key_file, seller, buyer, project, vintage):
+    def __init__(self, ports, network_hash, key_file, seller, buyer, project, vintage, days_ahead=0):
         self.ports = ports
+        self.lifetime = 86_400 * days_ahead + 3_600
         self.seller = int(seller[1:])
         self.buyer = int(buyer[1:])
         self.network = bytes.fromhex(network_hash)
@@ -93,7 +94,7 @@ class TransferLoad:
         action = field(1, self.series + field(3, serial) + field(4, serial)) + field(2, self.buyer)
         body = field(1, 1) + field(2, self.network) + field(3, self.seller)
         body += field(4, field(1, bytes(self.key.verify_key)) + field(2, FIRST_NONCE + serial))
-        body += field(5, int(time.time()) + 3_600) + field(6, 1) + field(TRADE, action)
+        body += field(5, int(time.time()) + self.lifetime) + field(6, 1) + field(TRADE, action)
         signed = tagged("transaction", body)
         envelope = field(1, body) + field(2, self.key.sign(signed).signature)
         turns = itertools.cycle(ports)

@@ -46,7 +46,7 @@ def test_the_pages_after_six_weeks(story):
     with playwright.sync_api.sync_playwright() as driver:
         browser = driver.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
         for who, paths in pages.items():
-            user = User(browser, types.SimpleNamespace(portal=story.port))
+            user = User(browser, types.SimpleNamespace(portal=story.member.portal_port))
             user.visit("/my/login")
             user.fill(login=f"payg-{who}", password=PASSWORD)
             user.page.click("main .primary")
@@ -109,7 +109,7 @@ def test_every_row_is_accounted_for(story):
     secret = re.search(r"drecin_\w+", user.ask("GET", user.ask("POST", "/my/sources", form)[1])[2])[0]
     rows = [row(0, paidDays=8, paymentId="a"), row(1, paidDays=3, paymentId="b"), row(59, paymentId="late")]
     body = json.dumps({"data": [*rows, row(55, paymentId="c", status="failed")]})
-    answer = Client(story.port).ask(
+    answer = Client(story.member.portal_port).ask(
         "POST", "/v1/in/payments_ts", headers={"Authorization": f"Bearer {secret}"}, body=body
     )
     assert json.loads(answer[2])["result"].keys() == expected.keys()
@@ -129,7 +129,8 @@ def test_every_row_is_accounted_for(story):
 
 def test_the_guide(story):
     guide = (pathlib.Path(ROOT) / "Sources/Manual/Aggregators.md").read_text()
-    script = f"PORTAL=http://127.0.0.1:{story.port} TOKEN={story.users['aggregator'].token('guide', 'clients')}\n"
+    token = story.users["aggregator"].token("guide", "clients")
+    script = f"PORTAL=http://127.0.0.1:{story.member.portal_port} TOKEN={token}\n"
     script += "".join(re.findall(r"(?s)```sh\n(.*?)```", guide))
     done = subprocess.run(["bash", "-euc", script], capture_output=True, text=True, timeout=PATIENCE)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -1,0 +1,14 @@
+"""A pilot's year on a new production network."""
+
+import pytest
+from harness.pilot import Pilot
+
+pytestmark = pytest.mark.heavy
+
+
+def test_a_year_of_a_pilot():
+    pilot = Pilot()
+    pilot.start()
+    pilot.the_first_day_needs_no_notice()
+    pilot.play_the_year()
+    pilot.the_books_agree()
