@@ -45,8 +45,9 @@ private struct TestSale {
         try await member.user(account).text(path)
     }
 
+    /// Looks for the amount's deadline, since the checklist always has the step's title.
     func isBuyersTask() async throws -> Bool {
-        try await member.user(.buyer).text("/my").contains("Pay the invoice")
+        try await member.user(.buyer).text("/my").contains(" is due by ")
     }
 
     func invoicePage() async throws -> String {

@@ -100,7 +100,7 @@ extension ReadImport {
         return records
     }
 
-    /// Whether a reading has the energy of the rows that end in it, as a later file's first one has.
+    /// Whether a reading has the energy of the rows that end in it, like a later file's first one.
     private func includes(_ row: ReadRow, _ parts: [Intake.ReadRecord], of device: ResolvedDevice)
         -> Bool
     {
