@@ -60,6 +60,7 @@ class BackupTests(PortalNetwork):
         manifest = json.loads((recent / "backup.json").read_text())
         changes = {
             "the oldest": {},
+            "dated ahead": {"time": "2099-01-01T00:00:00Z", "height": 1},
             "with a note": {},
             "other network": {"network": "00"},
             "other node": {"keys": [{"path": "keys/tls.key", "sha256": "00"}]},
@@ -70,7 +71,7 @@ class BackupTests(PortalNetwork):
             (copy / "backup.json").write_text(json.dumps({**manifest, "time": "2020-01-01T00:00:00Z", **change}))
         (recent.parent / "with a note/note.txt").write_text("Keep this")
         self.back_up("daily/new", "--keep", "2")
-        self.assertEqual(set(os.listdir(recent.parent)), {"new", "recent", *changes} - {"the oldest"})
+        self.assertEqual(set(os.listdir(recent.parent)), {"new", "recent", *changes} - {"the oldest", "dated ahead"})
         self.drec("node", "backup", self.path("none"), "--config", self.config, "--keep", "0", code=USAGE)
 
     def test_wrong_directories_are_refused(self):

@@ -165,6 +165,7 @@ class BadNewsTests(PortalWalk):
         recall = self.open_recall()
         self.drec("recall", "confirm", recall, "--yes", *self.confirmer)
         self.assertEqual(self.get(f"/v1/pages/{page}")["recall"], int(recall))
+        self.assertIn("[recalled]", self.drec("lot", "list").stdout)
         self.drec("recall", "replace", recall, *self.owner)
         self.assertEqual(self.get(f"/v1/recalls/{recall}")["owedKilowattHours"], 300)
         self.drec("sale", "deliver", sale, *self.owner)

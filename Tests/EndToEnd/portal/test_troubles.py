@@ -93,6 +93,10 @@ def test_mail_a_source_a_lost_key_and_an_old_backup_raise_alerts(site):
         site.drec("node", "backup", f"{site.folder}/friday", "--config", site.node.configuration)
         (folder / "files.json").unlink()
         poll(alerts, lambda: expected & alerts() == {"DrecMailFails", "DrecSourceFails"})
+    # A backup under a wrong clock must not end the warnings for years.
+    (folder / "ahead.json").write_text(json.dumps({**last, "success": last["success"] + 1_000 * 86_400}))
+    (folder / "ahead.json").replace(folder / "last-backup.json")
+    await_kinds(site, "backup")
 
 
 def test_an_unusable_backup_directory_and_a_missing_portal_are_reported(site):

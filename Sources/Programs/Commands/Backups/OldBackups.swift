@@ -10,7 +10,8 @@ enum OldBackups {
         -> [String]
     {
         let parent: URL = URL(filePath: target).deletingLastPathComponent()
-        var older: [(time: String, height: UInt64, path: String)] = []
+        // The height comes first, since a wrong clock may have dated a backup years ahead.
+        var older: [(height: UInt64, time: String, path: String)] = []
         for name in try FileManager.default.contentsOfDirectory(atPath: parent.path) {
             let path: String = parent.appending(path: name).path
             // A longer chain has blocks that the node has lost.
@@ -19,7 +20,7 @@ enum OldBackups {
                 identity(of: old) == identity(of: new), old.height <= new.height,
                 old.problems == nil, try hasOnlyOwnFiles(path, old)
             else { continue }
-            older.append((old.time, old.height, path))
+            older.append((old.height, old.time, path))
         }
         let surplus: [String] = older.sorted(by: >).dropFirst(count - 1).map(\.path)
         for path in surplus {

@@ -7,7 +7,8 @@ extension [Standing.Part] {
     /// an ordinary item.
     var standingRemark: String {
         let notes = noted.map(\.note).filter { $0 != .registryNumber }.map(\.label)
-        let words = [faultSummary()?.description].compactMap(\.self) + notes
+        let faults: String? = faultSummary()?.description
+        let words = [faults].compactMap(\.self) + notes.filter { $0 != faults }
         return words.isEmpty ? "" : "  [\(words.joined(separator: "; "))]"
     }
 

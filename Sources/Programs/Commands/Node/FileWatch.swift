@@ -122,8 +122,10 @@ actor FileWatch {
             ]
         }
         let since: UInt64 = last?.success ?? record.since
-        guard needsBackups || last != nil, since + Self.backupSeconds < SystemClock.now.rawValue
-        else { return [] }
+        let now: UInt64 = SystemClock.now.rawValue
+        // A time far ahead comes from a wrong clock, and says nothing about the backup's age.
+        let distance: UInt64 = max(since, now) - min(since, now)
+        guard needsBackups || last != nil, distance > Self.backupSeconds else { return [] }
         let reason: String =
             last?.success.map { "the last backup is of \(Timestamp($0))" } ?? "no backup was made"
         return [NodeTrouble(.backup, reason, advice: "Run drec node backup every day.")]

@@ -24,7 +24,9 @@ extension ProofStatement {
                     + "\(one.isOnGrid ? "on" : "off") the grid, commissioned \(one.commissioned)")
         }
         for claim in claims {
-            let state: String = claim.successor.map { "was replaced by \($0.hex)" } ?? "is current"
+            let state: String =
+                claim.successor.map { "was replaced by \($0.hex)" }
+                ?? "was current when this proof was made"
             Output.line("Claim \(claim.id.hex) of \(claim.account) \(state)")
         }
         if !ranges.isEmpty { tellEnergy() }
