@@ -104,7 +104,8 @@ extension PeerMachine {
             }
             return PeerStatus(
                 key: key, role: role(of: key), address: address, connection: connection,
-                connections: peer.connections, traffic: traffic, lastEnd: peer.lastEnd,
+                link: peer.joined, connections: peer.connections, traffic: traffic,
+                lastEnd: peer.lastEnd,
                 bannedMilliseconds: peer.bannedUntil - min(peer.bannedUntil, now),
                 copiesSeen: peer.copiesSeen)
         }

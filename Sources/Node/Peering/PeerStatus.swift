@@ -16,7 +16,9 @@ package struct PeerStatus: Hashable, Sendable {
     /// Where it is dialled; nil where it is not.
     package let address: PeerAddress?
     package let connection: Connection
-    /// Connections that were greeted, since the start.
+    /// The present connection. No other one gets this id while the process runs.
+    package let link: LinkID?
+    /// Connections that were greeted, since the start. An observer's count ends when it leaves.
     package let connections: UInt64
     package let traffic: Traffic
     /// Of the last connection that ended or did not come about.

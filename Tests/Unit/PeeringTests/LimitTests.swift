@@ -97,6 +97,20 @@ import Testing
             test.machine.setObservers(.listed([]), now: test.now) == [.close(listed, .removed)])
     }
 
+    @Test("an observer that comes back at once is seen to have another connection")
+    func returningObserver() throws {
+        var test = MachineUnderTest(observers: .listed([Keys[4]]))
+        func link() -> LinkID? {
+            test.machine.status(now: test.now, time: 0) { _ in LinkReading() }
+                .first { $0.key == Keys[4] }?.link
+        }
+        let (first, _) = try test.accept(4)
+        #expect(link() == first)
+        _ = test.end(first)
+        _ = try test.accept(4, instance: 2)
+        #expect(try #require(link()) != first)
+    }
+
     @Test("after some quiet a word is said, and a peer that stays silent is dead")
     func silence() throws {
         var test = MachineUnderTest(members: [0, 1])

@@ -17,7 +17,7 @@ extension DocumentVault {
     /// The current connections with ``sources``.
     var connections: [PeerConnection] {
         (gateway.peering?.peers ?? []).filter { acceptsUploads && gateway.audience.mayAsk($0) }
-            .map { PeerConnection(peer: $0.key, number: $0.connections) }
+            .map(PeerConnection.init)
     }
 
     /// The fields, from this node's store or else from a peer.

@@ -1,3 +1,4 @@
+import Peering
 import Primitives
 
 /// One connection with a peer.
@@ -6,6 +7,10 @@ import Primitives
 /// have come back therefore compares connections, and not keys.
 struct PeerConnection: Hashable, Sendable {
     let peer: PublicKey
-    /// Counts the connections with this peer.
-    let number: UInt64
+    let link: LinkID?
+
+    init(_ status: PeerStatus) {
+        peer = status.key
+        link = status.link
+    }
 }

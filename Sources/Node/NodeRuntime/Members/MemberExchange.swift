@@ -103,7 +103,7 @@ package struct MemberExchange: Service {
         {
             let report: ProtoMemberReport =
                 readers.contains(peer.key) ? detailed(common, operation) : common
-            let connection: PeerConnection = .init(peer: peer.key, number: peer.connections)
+            let connection: PeerConnection = .init(peer)
             if sent[connection] != report {
                 let message: Data = PeerMessage.memberReport(report.canonicalBytes).bytes
                 guard peering.send(message, to: peer.key, lane: .bulk) == .queued else { continue }
