@@ -52,12 +52,13 @@ class Pilot(Consortium):
     def await_silence(self):
         """Marks the end of the staged failures."""
 
+    def carry(self, proposal):
+        self.approve(proposal, "south", "east")
+
     def admit(self, kind, name):
         self.first.authority.drec(manual("First-day", "account request", {"auditor": kind, "Clear View Audits": name}))
         account = self.first.sign(manual("First-day", "account admit", {"auditor": kind}) + " --yes").stdout.split()[0]
-        self.approve(
-            number_in(self.first.sign(manual("First-day", "account approve", {"A5": account}))), "south", "east"
-        )
+        self.carry(number_in(self.first.sign(manual("First-day", "account approve", {"A5": account}))))
         return f" --key {self.first.home}/{kind}.key --account {account}"
 
     def register(self, kind, sponsor, name=None):
@@ -81,18 +82,12 @@ class Pilot(Consortium):
             poll(service.operation, lambda service=service: len(service.operation()["authorities"]) == count)
             service.await_connections(count)
 
-    def admit_reviewers(self):
+    def the_first_reviewers_come_in(self):
         self.auditor = self.admit("auditor", "Clear View Audits")
         self.metering = self.admit("metering-operator", "Rift Metering")
         self.registrar = self.admit("registry", "Example Registry")
-
-    def name_registrar(self):
         own = {"/usr/share/drec/genesis": f"'{self.first.machine.genesis_tables}'", "A7": self.registrar.split()[-1]}
-        self.approve(number_in(self.first.sign(manual("First-day", "programme set", own))), "south", "east")
-
-    def the_first_day_needs_no_notice(self):
-        self.admit_reviewers()
-        self.name_registrar()
+        self.carry(number_in(self.first.sign(manual("First-day", "programme set", own))))
 
     def users_come_in(self):
         self.seller = self.register("developer", self.south)
@@ -217,6 +212,8 @@ class Pilot(Consortium):
             shutil.rmtree(service.home)
             service.home.mkdir()
             service.drec(page("node restore .* --to", service))
+            # The manual has the operator delete the paths from this file.
+            service.environment_file.write_text(re.sub(r"(?m)^\w+=/.*$", "", service.environment_file.read_text()))
             service.start()
         self.south.observer.await_connections(4)
         poll(
@@ -244,7 +241,7 @@ class Pilot(Consortium):
         )
         node.drec("claim redeem claim --yes" + self.buyer)
         node.drec("claim report claim")
-        node.drec("verify claim.zip --genesis node/genesis.json")
+        node.drec(f"verify claim.zip --genesis {self.first.home}/genesis.json")
         assert node.get("/v1/totals")["redeemedKilowattHours"] == 500
 
     def report_month(self, device, months_ago, kilowatt_hours, signs):
@@ -338,10 +335,10 @@ class Pilot(Consortium):
             for reader, signs in ((node, self.buyer), (self.south.observer, self.seller)):
                 shown = reader.drec(f"sale show {sale}" + signs).stdout
                 assert re.search(rf"N{sale}\b", shown) and f"{quantity * CENTS_PER_MWH / 100_000:.2f}" in shown, shown
-        node.drec("export archive --tables --no-proofs --genesis node/genesis.json")
+        node.drec(f"export archive --tables --no-proofs --genesis {self.first.home}/genesis.json")
         for service in self.running:
             service.kill()
-        node.drec("verify archive --genesis node/genesis.json")
+        node.drec(f"verify archive --genesis {self.first.home}/genesis.json")
 
     def play_the_year(self):
         self.users_come_in()

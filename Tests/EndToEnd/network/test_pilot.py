@@ -9,6 +9,6 @@ pytestmark = pytest.mark.heavy
 def test_a_year_of_a_pilot():
     pilot = Pilot()
     pilot.start()
-    pilot.the_first_day_needs_no_notice()
+    pilot.the_first_reviewers_come_in()
     pilot.play_the_year()
     pilot.the_books_agree()
