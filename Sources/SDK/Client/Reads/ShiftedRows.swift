@@ -157,14 +157,17 @@ struct ShiftedRows {
     }
 
     /// An interrupted replacement can leave too few rows to show their shift. Their readings are
-    /// then older than the one before them, which has moved.
+    /// then the next ones, and older than the one before them, which has moved.
     private func restOfMove() -> [Int: Int] {
         let new: [Int] = lit.filter { !isEqual($0, at: 0) }
         guard (1...2).contains(new.count), new.last == lit.last,
-            let moved = reads.last(where: { $0.row.end < rows[new[0]].end })?.entry
+            let moved = reads.last(where: { $0.row.end < rows[new[0]].end })?.entry,
+            let next = reads.first(where: { $0.row.end >= rows[new[0]].end && $0.entry < moved })
         else { return [:] }
         let shift: Int? = stride(from: 900, through: Self.widestZone, by: 900).first { shift in
-            new.allSatisfy {
+            // One equal value among the readings of the following hours would be chance.
+            guard twin(of: new[0], at: shift)?.row.end == next.row.end else { return false }
+            return new.allSatisfy {
                 isEqual($0, at: shift) && twin(of: $0, at: shift).map { $0.entry < moved } == true
             }
         }
