@@ -237,16 +237,16 @@ class InstalledPilot(Pilot):
         self.await_silence()
 
     def mail_and_backups_fail(self):
-        self.mail.unavailable.add(ADDRESS)
         # These days pass without backups.
-        super().pass_days(2)
+        super().pass_days(3)
+        self.mail.unavailable.add(ADDRESS)
         self.agree_a_sale("V2")
         super().pass_days(1)
         poll("the mail server turns a message away", lambda: self.mail.deferred)
         self.await_alerts(DrecMailFails=[self.first.observer], DrecBackupMissing=self.watched)
         self.mail.unavailable.clear()
         self.pass_days(1)
-        deferred = self.mail.deferred[0]["Message-ID"]
+        deferred = self.mail.deferred[-1]["Message-ID"]
         poll("the message arrives", lambda: deferred in [one["Message-ID"] for one in self.mail.messages(ADDRESS)])
         self.await_silence()
 

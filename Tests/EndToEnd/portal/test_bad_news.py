@@ -165,7 +165,8 @@ class BadNewsTests(PortalWalk):
         recall = self.open_recall()
         self.drec("recall", "confirm", recall, "--yes", *self.confirmer)
         self.assertEqual(self.get(f"/v1/pages/{page}")["recall"], int(recall))
-        self.assertIn("[recalled]", self.drec("lot", "list").stdout)
+        lots = self.drec("lot", "list", "--owner", self.buys[-1]).stdout
+        self.assertEqual(lots.count("recalled"), 1, lots)
         self.drec("recall", "replace", recall, *self.owner)
         self.assertEqual(self.get(f"/v1/recalls/{recall}")["owedKilowattHours"], 300)
         self.drec("sale", "deliver", sale, *self.owner)

@@ -34,7 +34,7 @@ OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{i
 #: claim or a recall is itself the reason for a verdict. An inspection is about the energy at its draw.
 WITHOUT_STANDING = re.compile(
     r"/v1/(accounts/\{id\}/(matching|transactions)|documents|"
-    r"transactions|replacements|entries|blocks|doubles|recall|inspect)")
+    r"drecs/\{id\}/periods|transactions|replacements|entries|blocks|doubles|recall|inspect)")
 
 
 def serials(name):

@@ -7,8 +7,10 @@ extension [Standing.Part] {
     /// an ordinary item.
     var standingRemark: String {
         let notes = noted.map(\.note).filter { $0 != .registryNumber }.map(\.label)
-        let faults: String? = faultSummary()?.description
-        let words = [faults].compactMap(\.self) + notes.filter { $0 != faults }
+        // A recall's note begins with the name of its fault.
+        let faults: [String] = [faultSummary()?.description].compactMap(\.self)
+            .filter { fault in !notes.contains { $0.hasPrefix(fault) } }
+        let words = faults + notes
         return words.isEmpty ? "" : "  [\(words.joined(separator: "; "))]"
     }
 

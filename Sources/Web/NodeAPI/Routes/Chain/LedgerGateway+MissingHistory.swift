@@ -10,7 +10,7 @@ private let routesThatNeedHistory: Set<String> = [
     "/v1/accounts/{id}/totals", "/v1/accounts/{id}/clients", "/v1/accounts/{id}/supply",
     "/v1/accounts/{id}/matching", "/v1/redemptions", "/v1/redemptions/{id}", "/v1/totals",
     "/v1/statistics", "/v1/statistics/months", "/v1/retirements", "/v1/reservations/{id}/months",
-    "/v1/eacs/{id}",
+    "/v1/eacs/{id}", "/v1/drecs/{id}/periods",
 ]
 
 extension LedgerGateway {
