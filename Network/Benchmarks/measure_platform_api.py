@@ -26,6 +26,8 @@ def seconds(work, *arguments):
 
 
 class Measure(PortalNetwork):
+    trial_because = "years of daily readings"
+
     def jobs(self):
         with contextlib.closing(sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"), timeout=60)) as file:
             return file.execute("SELECT count(*) FROM job").fetchone()[0]
