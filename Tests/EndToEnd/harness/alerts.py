@@ -14,6 +14,21 @@ from harness.processes import PATIENCE, poll
 FIRING = 'ALERTS{alertstate="firing", alertname!="DrecClockOff"}'
 
 
+def start_prometheus(folder, port, rules, node_ports, interval):
+    """Its settings, its data and its log, `prometheus.log`, are in the folder."""
+    targets = [f"127.0.0.1:{node_port}" for node_port in node_ports]
+    settings = {
+        "global": {"scrape_interval": interval, "evaluation_interval": interval},
+        "rule_files": [str(rules)],
+        "scrape_configs": [{"job_name": "drec", "static_configs": [{"targets": targets}]}],
+    }
+    # JSON is YAML.
+    (folder / "prometheus.yml").write_text(json.dumps(settings))
+    options = f"--config.file=prometheus.yml --storage.tsdb.path=prometheus --web.listen-address=127.0.0.1:{port}"
+    with (folder / "prometheus.log").open("wb") as log:
+        return processes.start(["prometheus", *options.split()], cwd=folder, stdout=log, stderr=log)
+
+
 class Prometheus:
     def __init__(self, rules, ports):
         self.port = processes.free_port()
@@ -25,20 +40,8 @@ class Prometheus:
         # A staged failure lasts a minute, which is the shortest wait of any rule; promtool tests the real waits. The
         # forecast of the disk's use keeps its six hours, since it means nothing over a few minutes.
         (folder / "alerts.yml").write_text(re.sub(r"for: (\d+m|1h)", "for: 1m", rules.read_text()))
-        settings = {
-            "global": {"scrape_interval": "5s", "evaluation_interval": "5s"},
-            "rule_files": ["alerts.yml"],
-            "scrape_configs": [
-                {"job_name": "drec", "static_configs": [{"targets": [f"127.0.0.1:{port}" for port in ports]}]}
-            ],
-        }
-        # JSON is YAML.
-        (folder / "prometheus.yml").write_text(json.dumps(settings))
-        options = "--config.file=prometheus.yml --storage.tsdb.path=data"
-        with (folder / "log").open("wb") as log:
-            command = ["prometheus", *options.split(), f"--web.listen-address=127.0.0.1:{self.port}"]
-            processes.start(command, cwd=folder, stdout=log, stderr=log)
-        poll((folder / "log").read_text, lambda: len(self.query("drec_build_info") or ()) == len(ports))
+        start_prometheus(folder, self.port, folder / "alerts.yml", ports, interval="5s")
+        poll((folder / "prometheus.log").read_text, lambda: len(self.query("drec_build_info") or ()) == len(ports))
 
     def query(self, text):
         """None while Prometheus starts."""

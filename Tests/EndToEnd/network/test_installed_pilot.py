@@ -111,10 +111,10 @@ class InstalledPilot(Pilot):
     def await_silence(self):
         self.prometheus.await_silence()
 
-    def carry(self, proposal):
+    def approve_by_quorum(self, proposal):
         """Under the rules of 0.11.0, a network's first proposals wait for the notice too."""
         self.pass_days(NOTICE_DAYS)
-        super().carry(proposal)
+        super().approve_by_quorum(proposal)
 
     def producer(self, name, kilowatts):
         """A producer with one approved plant that has reported a month."""
@@ -206,7 +206,7 @@ class InstalledPilot(Pilot):
     def members_vote_the_new_rules_in(self):
         self.await_seats(4)
         line = manual("Upgrade", "parameters set", {"NUMBER": 10})
-        self.carry(number_in(self.first.sign(line)))
+        self.approve_by_quorum(number_in(self.first.sign(line)))
         self.catch_up(self.first.observer)
         assert self.first.observer.get("/v1/parameters")["items"][0]["parameters"]["rules"] == 10
 

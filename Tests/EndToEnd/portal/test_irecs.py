@@ -52,7 +52,7 @@ class PortalJourney(IRECJourney):
 
     def visit(self, who, path):
         if who not in self.users:
-            user = self.users[who] = User(self.browser, types.SimpleNamespace(portal=self.network.first.port + 2))
+            user = self.users[who] = User(self.browser, types.SimpleNamespace(portal=self.network.first.portal_port))
             link = self.run(who, f"portal invite {who} --config node/node.json").stdout.strip()
             user.visit(link[link.index("/my") :])
             user.fill(login=who, password=PASSWORD)

@@ -35,7 +35,7 @@ class NewUser(User):
     """Counts only links and buttons."""
 
     def __init__(self, browser, network):
-        super().__init__(browser, types.SimpleNamespace(portal=network.first.port + 2))
+        super().__init__(browser, types.SimpleNamespace(portal=network.first.portal_port))
 
     def choose(self, field, name, content):
         file = {"name": name, "mimeType": "application/octet-stream", "buffer": content}

@@ -2,15 +2,14 @@
 
 import contextlib
 import json
-import os
 import pathlib
 import shutil
 import sqlite3
-import subprocess
 
 import pytest
 
 from harness import processes
+from harness.alerts import start_prometheus
 from harness.portal_client import PASSWORD, Client
 from harness.portal_cluster import PortalCluster
 from harness.processes import poll
@@ -40,14 +39,8 @@ def await_kinds(site, *kinds):
 def prometheus(site):
     """Gives a function for the names of its alerts. Those that wait for their time count too."""
     port = processes.free_port()
-    settings = pathlib.Path(site.folder, "prometheus.yml")
-    settings.write_text(json.dumps({
-        "global": {"scrape_interval": "1s", "evaluation_interval": "1s"},
-        "rule_files": [os.path.join(ROOT, "Network", "Watch", "alerts.yml")],
-        "scrape_configs": [{"job_name": "drec", "static_configs": [{"targets": [f"127.0.0.1:{site.node.public}"]}]}]}))
-    server = subprocess.Popen(
-        ["prometheus", f"--config.file={settings}", f"--storage.tsdb.path={site.folder}/prometheus",
-         f"--web.listen-address=127.0.0.1:{port}"], stderr=subprocess.DEVNULL)
+    rules = pathlib.Path(ROOT, "Network", "Watch", "alerts.yml")
+    server = start_prometheus(pathlib.Path(site.folder), port, rules, [site.node.public], interval="1s")
 
     def alerts():
         with contextlib.suppress(OSError, ValueError):
@@ -58,8 +51,7 @@ def prometheus(site):
     try:
         yield alerts
     finally:
-        server.kill()
-        server.wait()
+        processes.end(server)
 
 
 @pytest.mark.skipif(not shutil.which("prometheus"), reason="there is no Prometheus")
