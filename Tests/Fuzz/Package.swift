@@ -63,8 +63,10 @@ let package = Package(
             ],
             swiftSettings: fuzzed),
         .target(name: "FileFormats", dependencies: ["CMinizip"], swiftSettings: fuzzed),
+        .target(name: "Mutations", swiftSettings: fuzzed),
         .target(
-            name: "SampleNetworks", dependencies: ["Ledger", "Primitives", "Wire", protobuf],
+            name: "SampleNetworks",
+            dependencies: ["Ledger", "Mutations", "Primitives", "Wire", protobuf],
             swiftSettings: fuzzed),
         .executableTarget(
             name: "Fuzz",
