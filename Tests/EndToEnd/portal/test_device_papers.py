@@ -44,6 +44,23 @@ class DevicePaperTests(PortalNetwork):
         self.confirm(user, preview)
         self.assertEqual([lot["kilowattHours"] for lot in self.json("lot", "list", "--owner", account)["items"]], [60])
 
+    def test_an_approval_from_before_a_move_keeps_its_first_day_and_can_be_revoked(self):
+        (_, owner), (reviewer, auditor) = self.register("developer"), self.register("auditor")
+        device = self.roof(owner)
+        first = str(datetime.date.today() - datetime.timedelta(30))
+
+        def approve_and_move(latitude, *options):
+            papers = self.send_papers(owner, device, reviewer)
+            self.drec("review", "approve", papers, *options, *auditor)
+            self.drec("device", "update", device, "--latitude", latitude, *owner)
+            self.assertEqual(self.json("device", "show", device)["earlierCoverage"]["firstDay"][:10], first)
+            return papers
+
+        approve_and_move("-1.5", "--from", first)
+        papers = approve_and_move("-1.7")
+        self.drec("review", "approve", papers, "--revoke", "yes", *auditor)
+        self.assertNotIn("earlierCoverage", self.json("device", "show", device))
+
     def test_the_profile_root_of_another_account_shows_nothing_private(self):
         (account, copier), (reviewer, auditor) = self.register("developer"), self.register("auditor")
         original = self.roof(self.developer)

@@ -131,7 +131,8 @@ class ListTests(RunningNetwork):
             optional = ("review", "suspension", "recovery", "boundClaim", "restatements", "rate", "coverage",
                         "waitingWattHours", "grade", "recall", "replacedBy", "panelWatts",
                         "approvedWatts", "pausedByRecall", "formerReviewer", "declaration", "allowanceWattHours",
-                        "facilities", "approvalEndedByEntry", "formerSponsor", "sponsorChanged", "earlierCoverage")
+                        "facilities", "approvalEndedByEntry", "formerSponsor", "sponsorChanged", "earlierCoverage",
+                        "earlierReview")
             empty |= {column: "" for column in optional if column in rows[0]}
             for row, item in zip(rows[1:], items):
                 # A project's series are one cell, which keeps its released text.

@@ -44,6 +44,27 @@ struct ProductLineTests {
         #expect(try ledger.state.validReview(of: .device(DeviceID(5)))?.productLine == true)
     }
 
+    @Test(arguments: [false, true])
+    mutating func `an approval covers no change that is dated ahead`(
+        changesPanels: Bool
+    ) throws {
+        var update = ProtoUpdateDevice()
+        update.device = 6
+        update.details = try #require(try ledger.state.lastRevision(of: DeviceID(6))).value.details
+        if changesPanels {
+            update.details.panelWatts = 700
+        } else {
+            update.details.capacityWatts = 250_000
+        }
+        update.effective = ledger.now.rawValue + 400 * secondsPerDay
+        try ledger.expect(.effectiveDateInvalid, .updateDevice(update), by: .developer)
+        update.effective = ledger.now.rawValue + 2 * secondsPerDay
+        try ledger.perform(.updateDevice(update), by: .developer)
+        expectRefused(.documentStale) { try ledger.approve(6...6) }
+        try ledger.advance(3 * secondsPerDay)
+        try ledger.approve(6...6)
+    }
+
     @Test(arguments: [false, true]) mutating func `only a mere move keeps earlier time approved`(
         changesType: Bool
     ) throws {

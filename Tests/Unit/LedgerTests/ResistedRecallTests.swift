@@ -167,6 +167,16 @@ struct ResistedRecallTests {
         try ledger.recall(named, confirming: false)
     }
 
+    @Test("A dismissal also stops the other open recalls of the reviewer who opened it")
+    mutating func barredOpener() throws {
+        let other = try ledger.recall([serials(70, 70)], confirming: false)
+        let recall = try ledger.recall(named)
+        try ledger.perform(Sample.recall(.dismiss, recall), by: .initiative)
+        let refusal = try ledger.expect(
+            .suspendedRecently, Sample.recall(.confirm, other), by: .metering)
+        #expect(refusal?.detail.contains("A7") == true)
+    }
+
     @Test("Filling in a blank keeps an approval, and changing it then does not")
     mutating func statedFacts() throws {
         try ledger.approve(3...3)

@@ -87,7 +87,7 @@ struct CSVTests {
                 "pausedByRecall", "formerReviewer", "restrictsUntil", "reviewerBanned", "dismissed",
                 "formerSponsor", "sponsorChanged", "earlierCoverage", "clients", "otherDraws",
                 "void", "declaration", "allowanceWattHours", "facilities",
-                "approvalEndedByEntry", "certificates", "step", "certified",
+                "approvalEndedByEntry", "certificates", "step", "certified", "earlierReview",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }

@@ -23,6 +23,7 @@ package struct Oversight: Sendable {
     package var sponsorship: ProtoSponsorshipValue?
     /// The approval that still covers the time before a device moved.
     package var earlierCoverage: ProtoDeviceApproval?
+    package var earlierReview: ProtoReviewValue?
     /// The energy that an owner can still have issued as declared, if approvals are required.
     package var allowanceWattHours: UInt64 = 0
     /// The facilities that a device's readings belong to.
@@ -39,6 +40,9 @@ package struct Oversight: Sendable {
         Field("facilities", "Facility", Kind.list(.record(tie)).later { $0.isEmpty }) { $0.ties }
         Field("earlierCoverage", "Approval before its move", .later(.record(terms))) {
             $0.earlierCoverage
+        }
+        Field("earlierReview", "Review before its move", .later(.record(approval))) {
+            $0.earlierReview
         }
     }
 

@@ -64,7 +64,7 @@ extension BlockExecution {
             if hasRules10 {
                 if effective > context.time.rawValue,
                     let present = try state.device(device, at: context.time)?.value,
-                    value.details.endsApproval(of: present.details, hasRules10: true)
+                    value.details.differsInFacts(from: present.details)
                 {
                     throw Refusal(
                         .documentStale, "devices", "\(device) changes at \(Timestamp(effective)).")

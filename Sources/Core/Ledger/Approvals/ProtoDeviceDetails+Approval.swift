@@ -21,6 +21,16 @@ extension ProtoDeviceDetails {
         return expected != self
     }
 
+    /// Whether a reviewer who saw `other` would not know all of these details, apart from the
+    /// meter and the private data.
+    func differsInFacts(from other: ProtoDeviceDetails) -> Bool {
+        var seen: ProtoDeviceDetails = other
+        seen.meterHash = meterHash
+        seen.meterKey = meterKey
+        seen.profileRoot = profileRoot
+        return seen != self
+    }
+
     /// Whether a reading lies on or after a day of the device's own calendar.
     ///
     /// - Parameter registered: west of UTC, this time may precede the local day of the same date.

@@ -207,6 +207,13 @@ extension BlockExecution {
                 .effectiveDateInvalid, "effective", "Not before \(Timestamp(earliest)).",
                 limit: earliest)
         }
+        // No revision can precede the last one, so a mistyped year would lock the device.
+        let latest: UInt64 = max(earliest, context.time.rawValue + 366 * Timestamp.secondsPerDay)
+        guard !hasRules10 || effective <= latest else {
+            throw Refusal(
+                .effectiveDateInvalid, "effective", "Not after \(Timestamp(latest)).", limit: latest
+            )
+        }
         set(value, for: .device(device, effective: effective))
         recordDevice(device, effective: effective, value.status)
     }

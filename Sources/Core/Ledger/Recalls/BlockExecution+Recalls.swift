@@ -137,6 +137,7 @@ extension BlockExecution {
                     "A recall needs two reviewers who are independent of each other and of "
                         + "\(producer); \(opener) opened it.")
             }
+            try requireNotBarred(opener, against: producer)
             try requireNotBarred(id, against: producer)
             value.confirmer = id.rawValue
         }

@@ -61,7 +61,8 @@ extension ChainAccess {
         return (all, DeviceRanges(given), DeviceRanges(promised), DeviceRanges(suspended))
     }
 
-    /// The devices whose valid approval rests on a document.
+    /// The devices whose valid approval rests on a document, also if it only covers the time
+    /// before a move.
     package func devices(approvedOn document: LogIndex) throws -> DeviceRanges {
         var named: [DeviceID] = []
         try forEachLeaf(of: .review) { key, value in
@@ -71,7 +72,10 @@ extension ChainAccess {
             else { return }
             named.append(id)
         }
-        return DeviceRanges(try named.filter { try validReview(of: .device($0)) != nil })
+        return DeviceRanges(
+            try named.filter {
+                try validReview(of: .device($0)) != nil || baseline(of: $0).hasEarlierApproval
+            })
     }
 
     package func devices(ownedBy owner: AccountID) throws -> DeviceRanges {

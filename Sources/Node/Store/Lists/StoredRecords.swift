@@ -63,6 +63,8 @@ package struct StoredRecords: RecordReader {
             try access.standing(ofReviewer: AccountID(baseline.earlierApproval.reviewer)) == .active
         {
             oversight.earlierCoverage = baseline.earlierApproval
+            oversight.earlierReview = try access.message(
+                ProtoReviewValue.self, for: .review(subject))
         }
         return oversight
     }

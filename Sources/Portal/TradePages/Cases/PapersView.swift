@@ -277,7 +277,9 @@ struct PapersView {
     }
 
     private var revocation: HTML {
-        guard approved > 0 else { return .empty }
+        guard model.devices.contains(where: { $0.isCovered(by: model.thread.number) }) else {
+            return .empty
+        }
         let revoke: ProcedureForm = ProcedureForm(
             .approve, at: path, FormState(),
             fixed: [.document: model.thread.number.urlText, .revoke: "yes"])

@@ -25,19 +25,19 @@ private struct ListSurvey: DeviceSurvey {
     }
 
     func approved(of owner: AccountID, on document: LogIndex) async throws -> DeviceRanges {
-        try await devices(of: owner, approvedOn: document)
+        try await devices(of: owner) { $0.isCovered(by: document) }
     }
 
     func unapproved(of owner: AccountID) async throws -> DeviceRanges {
-        try await devices(of: owner, approvedOn: nil)
+        try await devices(of: owner) { $0.review == nil }
     }
 
-    private func devices(of owner: AccountID, approvedOn document: LogIndex?) async throws
+    private func devices(of owner: AccountID, where test: (V1.Device) -> Bool) async throws
         -> DeviceRanges
     {
         var found: [DeviceID] = []
         try await client.forEach(.devices(owner: owner)) { device in
-            if device.review?.document == document { found.append(device.id) }
+            if test(device) { found.append(device.id) }
             return true
         }
         return DeviceRanges(found)

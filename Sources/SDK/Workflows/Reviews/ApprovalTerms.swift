@@ -7,7 +7,8 @@ import Wire
 /// The terms that a reviewer states for an approval of devices.
 ///
 /// A term that is not stated stays as the same reviewer set it before. Otherwise repeating an
-/// interrupted approval would end the check of a meter, or move the first day.
+/// interrupted approval, or approving a moved device, would end the check of a meter or move the
+/// first day.
 struct ApprovalTerms {
     /// The terms of the devices that share a transaction.
     private struct Group: Hashable {
@@ -33,8 +34,7 @@ struct ApprovalTerms {
         -> [ProtoReviewDocument]
     {
         let groups: [Group: [V1.Device]] = Dictionary(grouping: devices) { device in
-            let old: V1.Coverage? =
-                !review.revoke && device.review?.reviewer == reviewer ? device.coverage : nil
+            let old: V1.Coverage? = review.revoke ? nil : device.coverage(by: reviewer)
             var group: Group = Group(checksMeters: checksMeters ?? (old?.meterChecked != nil))
             if let firstDay {
                 group.firstDay = firstDay.rawValue
@@ -52,5 +52,13 @@ struct ApprovalTerms {
                 return action
             }
         }
+    }
+}
+
+extension V1.Device {
+    /// The reviewer's latest terms, also those from before a move.
+    fileprivate func coverage(by reviewer: AccountID) -> V1.Coverage? {
+        if review?.reviewer == reviewer { return coverage }
+        return earlierReview?.reviewer == reviewer ? earlierCoverage : nil
     }
 }

@@ -39,11 +39,17 @@ extension V1 {
         package var suspension: Suspension?
         package var coverage: Coverage?
         package var earlierCoverage: Coverage?
+        package var earlierReview: Approval?
         package var waitingWattHours: UInt64?
         package var facilities: [FacilityTie]?
         package var approvalEndedByEntry: LogIndex?
         package var pausedByRecall: LogIndex?
         package var formerReviewer: AccountID?
+
+        /// Whether an approval on these papers covers any of its time, also before a move.
+        package func isCovered(by papers: LogIndex) -> Bool {
+            review?.document == papers || earlierReview?.document == papers
+        }
     }
 
     /// A device's generation and limits in one month.
