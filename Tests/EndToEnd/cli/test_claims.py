@@ -176,6 +176,28 @@ class ClaimTests(ClaimNetwork):
         self.assertCountEqual([site["name"] for site in report["markets"][0]["sites"]], ["Kisumu", "Nakuru"])
         self.assertHas(self.plan(nakuru, "--add"), claim=report["claim"], kilowattHours=0)
 
+    def test_added_files_without_names_keep_each_others_consumption(self):
+        def plan(lines, *options):
+            return self.plan(lines, "--country", "KEN", *options, columns=COLUMNS.removeprefix("site,country,"))
+
+        def sites(lines, *options):
+            plan(lines, *options)
+            claim = json.loads(pathlib.Path(self.directory, "claim.json").read_text())
+            return {site["name"]: sum(sum(run["wattHours"]) for run in site["runs"]) for site in claim["sites"]}
+
+        morning = "2026-06-01T00:00:00Z,2026-06-01T12:00:00Z,3000\n"
+        evening = "2026-06-01T12:00:00Z,2026-06-02T00:00:00Z,5000\n"
+        self.school()
+        self.assertEqual(sites(morning), {"Site": 3000})
+        self.assertEqual(sites(evening, "--add"), {"Site": 8000})
+        for _ in range(2):
+            self.assertEqual(sites(f"{WHOLE_DAY},1000\n", "--add"), {"Site": 8000, "Site 2": 1000})
+        everything = sites(f"{WHOLE_DAY},700\n", "--add", "--country", "DEU")
+        self.assertEqual(everything, {"Site": 8000, "Site 2": 1000, "Site 3": 700})
+        self.drec(*self.redeeming)
+        self.assertEqual(sites(morning + evening, "--add"), everything)
+        self.assertHas(plan(morning), droppedSites=["Site", "Site 2", "Site 3"])
+
     def test_the_piece_that_new_year_cuts_from_a_long_reading_counts_for_no_month(self):
         self.plant("quarterly")
         self.plant("monthly")

@@ -3,9 +3,6 @@ import Primitives
 
 /// The columns of a consumption file: those that readings have too, and the facts about sites.
 struct ConsumptionColumns {
-    /// The site of a file that names none.
-    static let onlySite = "Site"
-
     let table: TableFile
     private(set) var head: TableHead
     private(set) var options: ReadOptions
@@ -79,7 +76,7 @@ struct ConsumptionColumns {
         if let country, options.deviceExternalID == nil {
             read.device = country
         } else {
-            read.site = options.deviceExternalID ?? ExternalID(site: Self.onlySite)
+            read.site = options.deviceExternalID ?? ExternalID(site: ConsumptionFile.unnamedSite)
         }
     }
 

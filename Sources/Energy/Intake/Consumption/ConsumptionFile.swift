@@ -31,6 +31,8 @@ package struct ConsumptionFile: Sendable {
         package var midnights: Set<Int> = []
     }
 
+    /// The site of a file that names none.
+    package static let unnamedSite: String = "Site"
     static let siteLimit = 10_000
     static let rowLimit = 2_000_000
     private static let wattHourLimit: UInt128 = 500_000_000_000_000

@@ -225,9 +225,9 @@ final class GreenButtonFeed {
     }
 
     private static func site(_ point: Int?, among points: [Entry]) -> String {
-        guard let point else { return ConsumptionColumns.onlySite }
+        guard let point else { return ConsumptionFile.unnamedSite }
         let title: String = points[point].facts["title", default: ""].limited(to: 45)
-        let name: String = title.isEmpty ? ConsumptionColumns.onlySite : title
+        let name: String = title.isEmpty ? ConsumptionFile.unnamedSite : title
         return points.count > 1 ? "\(name) \(point + 1)" : name
     }
 

@@ -133,7 +133,7 @@ final class IntervalDocument {
     private func addSeries() {
         defer { series = Series() }
         guard series.flows.count == 1, let flow = series.flows.first else { return }
-        let site: String = series.site ?? ConsumptionColumns.onlySite
+        let site: String = series.site ?? ConsumptionFile.unnamedSite
         let windows: [Range<Int>] = series.observations.compactMap(Self.window)
         guard windows.count == series.observations.count else { return }
         for (index, observation) in series.observations.enumerated() {

@@ -71,7 +71,11 @@ package struct ClaimPlan: Codable, Sendable {
 
     /// The warning that a file for other sites would take their place.
     package var lostSites: Phrase? {
-        droppedSites.map { names in
+        guard droppedSites != [ConsumptionFile.unnamedSite] else {
+            return Phrase(
+                "The earlier file named no site, so this one takes the place of its consumption.")
+        }
+        return droppedSites.map { names in
             Phrase(
                 """
                 This file lacks sites of the report that it replaces: {sites}. Their consumption \

@@ -48,7 +48,7 @@ package struct ClaimRequest: Codable, Sendable {
     ///
     /// - Parameters:
     ///   - zone: of the period's days; nil takes each site's from its rows.
-    ///   - earlier: sites that stay in the claim, unless the file has one of the same name.
+    ///   - earlier: sites that stay in the claim, as ``SiteList`` joins them.
     func claim(on file: ConsumptionFile, in zone: Zone?, keeping earlier: [ConsumptionSite]) throws
         -> (
             claim: EnergyClaim, notes: [Phrase]
@@ -80,9 +80,10 @@ package struct ClaimRequest: Codable, Sendable {
                     "The file has no consumption in this period. It starts on {day}.",
                     ["day": CivilDay(first)]))
         }
+        var all: SiteList = .init(earlier)
+        for site in sites { all.add(site) }
         let claim: EnergyClaim = EnergyClaim(
-            beneficiary: beneficiary, period: period, policy: policy,
-            sites: earlier.updated(by: sites))
+            beneficiary: beneficiary, period: period, policy: policy, sites: all.sites)
         if let site = claim.siteWithOtherHours {
             throw ClientFailure.refused(
                 Phrase(
@@ -98,7 +99,7 @@ package struct ClaimRequest: Codable, Sendable {
             ends are shared by time.
             """,
             ["amount": outside.asKilowattHours])
-        return (claim, file.notes + (outside > 0 ? [cut] : []))
+        return (claim, file.notes + all.notes + (outside > 0 ? [cut] : []))
     }
 
     /// Without a zone, the midnights of the site's rows show its summer time.
@@ -157,22 +158,6 @@ package struct ClaimRequest: Codable, Sendable {
                 (($0.time.lowerBound - start) % Seconds.hour + Seconds.hour) % Seconds.hour
             } ?? 0
         return start + phase..<end + phase
-    }
-}
-
-extension ConsumptionSite {
-    /// Companies use one name, such as "Head office", in several countries.
-    var identity: String { "\(country) \(name.lowercased())" }
-}
-
-extension [ConsumptionSite] {
-    /// Each site once, in the order of its first site, so that adding a file again changes nothing.
-    fileprivate func updated(by new: [ConsumptionSite]) -> [ConsumptionSite] {
-        guard !isEmpty else { return new }
-        var latest: [String: ConsumptionSite] = Dictionary(
-            (new + self).map { ($0.identity, $0) }, uniquingKeysWith: { first, _ in first }
-        )
-        return (self + new).compactMap { latest.removeValue(forKey: $0.identity) }
     }
 }
 

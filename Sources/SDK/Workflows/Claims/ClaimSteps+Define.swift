@@ -84,10 +84,15 @@ extension ClaimSteps {
     func droppedSites(of file: ClaimFile) throws -> [String]? {
         guard try folder.kept(file.id) == nil else { return nil }
         let replaced: [ClaimFile] = try file.claim.restates.compactMap(folder.kept).unreplaced
-        let present: Set<String> = Set(file.claim.sites.map(\.identity))
-        let dropped: Set<String> = Set(
-            replaced.flatMap(\.claim.sites).filter { !present.contains($0.identity) }.map(\.name))
-        return dropped.isEmpty ? nil : dropped.sorted()
+        let present: [String: [ConsumptionSite]] = .init(grouping: file.claim.sites, by: \.identity)
+        let dropped: [ConsumptionSite] = replaced.flatMap(\.claim.sites).filter { old in
+            guard let new = present[old.identity]?.first, new.country == old.country else {
+                return true
+            }
+            // Without a name, a correction cannot be told from another site's file.
+            return old.isUnnamed && !new.includes(old)
+        }
+        return dropped.isEmpty ? nil : Set(dropped.map(\.name)).sorted()
     }
 }
 
