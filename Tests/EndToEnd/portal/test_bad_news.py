@@ -4,11 +4,12 @@ import datetime
 import json
 import re
 
+from harness.kill_steps import build_library
 from harness.page_text import words
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD, Client
 from harness.processes import poll
-from harness.running_network import REFUSED, USAGE
+from harness.running_network import FAILED, REFUSED, USAGE
 
 TODAY = datetime.datetime.now(datetime.UTC).date()
 #: The first of two months that lie in one year, and within a production network's history.
@@ -16,7 +17,52 @@ START = (TODAY - datetime.timedelta(100 if TODAY.month > 4 else 220)).replace(da
 NEXT = (START + datetime.timedelta(31)).replace(day=1)
 
 
-class BadNewsTests(PortalWalk):
+class TodaysStanding(PortalWalk):
+    """Asks the command and the page about a saved file."""
+
+    def today(self, file):
+        url = f"http://127.0.0.1:{self.network.public}"
+        return self.json("verify", file, "--genesis", self.path("net/genesis.json"), "--online", url)["today"]
+
+    def shown_today(self, page, file):
+        page.goto(f"http://127.0.0.1:{self.network.public}/verify")
+        page.set_input_files("#proof", file)
+        return page.get_attribute("#today > div", "data-standing")
+
+
+class CancellationTests(TodaysStanding):
+    def test_a_proof_of_cancelled_numbers_is_out_of_date(self):
+        _, owner = self.register("developer")
+        project, people = self.attested_project(owner)
+        month = self.write("month.csv", f"device,start,end,wh\nROOF,{START},{NEXT},2000000\n")
+        evidence = str(self.rows("readings", "submit", month, *owner)["held"][0]["entry"])
+        for kind in "auditor", "metering-operator":
+            self.drec("attestation", "attest", evidence, "--file", month, *people[kind][1])
+        self.drec("attestation", "issue", evidence, *owner)
+        eacs = f"EAC{project}-{START.year}-1..2"
+        decision = (eacs, "--document", month, *people["registry"][1])
+        _, (_, page) = self.small_and_large()
+
+        def record(number):
+            self.drec("registry", "request", eacs, "--programme", "3", *owner)
+            self.drec("eac", "anchor", *decision, "--number", number, "--issued", str(TODAY))
+            proof = self.network.get(f"/v1/drecs/DREC{project}-{START.year}-901..2000/proof")[1]
+            return self.write(f"{number}.json", proof.decode())
+
+        def assert_cancelled(file, amount):
+            standing = "outOfDate" if amount else "valid"
+            self.assertHas(self.today(file), standing=standing, cancelledSinceKilowattHours=amount)
+            self.assertEqual(self.shown_today(page, file), standing)
+
+        old = record("601")
+        assert_cancelled(old, 0)
+        self.drec("registry", "cancel", *decision)
+        assert_cancelled(old, 1_100)
+        assert_cancelled(record("701"), 0)
+        assert_cancelled(old, 1_100)
+
+
+class BadNewsTests(TodaysStanding):
     trial_because = None
 
     def setUp(self):
@@ -64,10 +110,6 @@ class BadNewsTests(PortalWalk):
 
     def open_recall(self):
         return self.number("recall", "open", self.ghost, "--note", "Invented", "--to", self.second, *self.opener)
-
-    def today(self, file):
-        url = f"http://127.0.0.1:{self.network.public}"
-        return self.json("verify", file, "--genesis", self.path("net/genesis.json"), "--online", url)["today"]
 
     def assert_bad_everywhere(self, standing):
         """Follows the links from the D-RECs' page, and reads each page together with its JSON."""
@@ -188,9 +230,7 @@ class BadNewsTests(PortalWalk):
         def assert_today(file, standing, *figures):
             lines = self.drec("verify", file, *genesis, *online).stdout.splitlines()
             self.assertEqual(self.today(file)["standing"], standing)
-            page.goto(f"http://127.0.0.1:{self.network.public}/verify")
-            page.set_input_files("#proof", file)
-            self.assertEqual(page.get_attribute("#today > div", "data-standing"), standing)
+            self.assertEqual(self.shown_today(page, file), standing)
             for headline in lines[0].partition(".")[0], page.inner_text("#today h2"):
                 self.assertEqual(list(map(int, re.findall(r"\d+", headline.replace(",", "")))), list(figures))
 
@@ -211,6 +251,17 @@ class BadNewsTests(PortalWalk):
         for path, limits in (f"/v1/devices/{self.real}", 1), (f"/v1/accounts/{self.holder}", 0):
             result = self.drec("verify", fetch(path), *genesis, *online, "--json", says="no node was asked")
             self.assertEqual(len(json.loads(result.stdout)["statement"]["limits"]), limits)
+
+    def test_a_node_without_a_block_for_a_day_is_not_believed(self):
+        self.sell()
+        verify = ("verify", self.proof, "--genesis", self.path("net/genesis.json"))
+        ahead = {"LD_PRELOAD": build_library("later_clock"), "CLOCK_OFFSET": str(2 * 86_400)}
+        self.drec(*verify, environment=ahead)
+        self.drec(*verify, "--online", f"http://127.0.0.1:{self.network.public}", environment=ahead, code=FAILED)
+        _, (_, page) = self.small_and_large()
+        self.assertEqual(self.shown_today(page, self.proof), "valid")
+        page.clock.set_fixed_time(datetime.datetime.now() + datetime.timedelta(2))
+        self.assertEqual(self.shown_today(page, self.proof), "unknown")
 
     def redeem_and_download(self, page, name):
         page.click("main button:has-text('Redeem 1,000 kWh')")
@@ -243,6 +294,8 @@ class BadNewsTests(PortalWalk):
             self.drec("recall", "uphold", recall, *self.initiative)
             self.assertEqual(self.today(old)["recalledKilowattHours"], 1_000)
 
+            page.goto(f"{portal}/my")
+            self.assertEqual(page.locator("#next a[href^='/my/reports/']").count(), 1)
             link = page.locator(f"main a[href$='/my/recalls/{recall}']")
             poll("the notice arrives", lambda: page.goto(f"{portal}/my/notifications") and link.count())
             link.first.click()

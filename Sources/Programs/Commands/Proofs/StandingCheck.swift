@@ -28,14 +28,21 @@ struct StandingCheck {
         guard parts.kilowattHours == ranges.kilowattHours else {
             throw ClientFailure.failed("--online: this node does not have all of these D-RECs yet")
         }
-        standing = TodaysStanding(statement, parts, lots: try await client.lots(in: ranges))
+        var certificates: [V1.Certificate] = []
+        for series in Set(statement.certificates.map(\.run.range.series)) {
+            certificates += try await client.all(.certificates(series: series))
+        }
+        standing = TodaysStanding(
+            statement, parts, lots: try await client.lots(in: ranges), certificates: certificates)
         recalls = try await client.recalls(of: parts).map(\.entry)
     }
 
     init(_ report: ClaimReport, leftOut: [DRECRange], at url: String?, genesis: [UInt8])
         async throws
     {
-        guard let client = try await Self.client(url, genesis) else { return }
+        guard let client = try await Self.client(url, genesis, reaching: report.lastBlock) else {
+            return
+        }
         var redemptions: [V1.Redemption] = []
         for one in report.redemptions {
             redemptions.append(try await client.get(.redemption(LogIndex(one.entry))))
@@ -46,7 +53,7 @@ struct StandingCheck {
     }
 
     /// - Parameter height: the file's block. An earlier state would look like a later change.
-    private static func client(_ url: String?, _ genesis: [UInt8], reaching height: UInt64 = 0)
+    private static func client(_ url: String?, _ genesis: [UInt8], reaching height: UInt64)
         async throws -> NodeClient?
     {
         guard let url else { return nil }
@@ -55,7 +62,7 @@ struct StandingCheck {
         guard try status.network.hash == GenesisDocument(parsing: genesis).hash else {
             throw ClientFailure.failed("--online: this node belongs to another network")
         }
-        guard status.ready, status.height.rawValue >= height else {
+        guard status.ready, status.height.rawValue >= height, !status.hasOldHead else {
             throw ClientFailure.failed("--online: this node may be behind; ask another")
         }
         return client
@@ -86,9 +93,17 @@ struct StandingCheck {
             "redeemedSinceKilowattHours": .unsigned(standing.redeemed),
             "writtenOffSinceKilowattHours": .unsigned(standing.writtenOff),
             "transferredSinceKilowattHours": .unsigned(standing.transferred),
+            "cancelledSinceKilowattHours": .unsigned(standing.cancelled),
             "restated": .boolean(standing.isRestated),
             "recalls": .array(recalls.map { .unsigned($0.rawValue) }),
         ]
         return .object(members)
+    }
+}
+
+extension V1.Status {
+    /// Whether the node has had no block for over a day. A node that is cut off stays ready.
+    var hasOldHead: Bool {
+        WallClock.command.now.rawValue > headTime.timestamp.rawValue + Timestamp.secondsPerDay
     }
 }

@@ -25,8 +25,7 @@ struct ReleaseSigners {
     var staleBecause: String? {
         if let reason = status.notReadyBecause { return reason }
         if let warning = status.warning { return warning }
-        let dayAfterHead: UInt64 = status.headTime.timestamp.rawValue + 86_400
-        return WallClock.command.now.rawValue > dayAfterHead ? "no block for over a day" : nil
+        return status.hasOldHead ? "no block for over a day" : nil
     }
 
     /// Why a signature does not count for a package; nil if it does.

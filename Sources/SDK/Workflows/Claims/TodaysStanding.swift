@@ -23,10 +23,12 @@ package struct TodaysStanding: Sendable {
     package let doubted: UInt64
     /// Named by a recall that no second reviewer has confirmed.
     package let questioned: UInt64
-    /// These three count what happened after a proof was made.
+    /// These four count what happened after a proof was made.
     package private(set) var redeemed: UInt64 = 0
     package private(set) var writtenOff: UInt64 = 0
     package private(set) var transferred: UInt64 = 0
+    /// Under registry numbers that the proof shows, and that the registry has cancelled.
+    package private(set) var cancelled: UInt64 = 0
     /// Whether a newer report has taken its place.
     package private(set) var isRestated: Bool = false
     /// Whether some energy is recalled, frozen or withdrawn, and the file does not show that.
@@ -45,10 +47,10 @@ package struct TodaysStanding: Sendable {
         hasNewFault = recalled + void > 0
     }
 
-    /// Compares a proof with today's parts and lots of its D-RECs.
+    /// Compares a proof with today's parts, lots and registry certificates of its D-RECs.
     package init(
         _ statement: ProofStatement, _ parts: [Standing.Part],
-        lots: [(part: DRECRange, lot: V1.HeldLot)]
+        lots: [(part: DRECRange, lot: V1.HeldLot)], certificates: [V1.Certificate]
     ) {
         self.init(parts, leftOut: [])
         let shown: [Standing.Part] = statement.standing.flatMap(\.parts)
@@ -65,6 +67,12 @@ package struct TodaysStanding: Sendable {
             let earlier: [DRECRange] = held[owner, default: []].map(\.range).merged
             transferred += owned.map(\.part).merged.subtracting(earlier).kilowattHours
         }
+        for shown in statement.certificates where shown.issued != nil {
+            let valid: [DRECRange] = certificates.filter(shown.hasSameNumbers).map(\.range).merged
+            cancelled +=
+                statement.ranges.merged.intersecting([shown.run.range]).subtracting(valid)
+                .kilowattHours
+        }
     }
 
     package init(_ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange]) {
@@ -77,7 +85,7 @@ package struct TodaysStanding: Sendable {
     package var faulty: UInt64 { recalled + void + doubted }
 
     package var verdict: Verdict {
-        if isRestated || hasNewFault || redeemed + writtenOff + transferred > 0 {
+        if isRestated || hasNewFault || redeemed + writtenOff + transferred + cancelled > 0 {
             return .outOfDate
         }
         if recalled + void > 0 { return .faulty }
@@ -128,6 +136,7 @@ package struct TodaysStanding: Sendable {
             (redeemed, Phrase("{amount} kWh since redeemed", ["amount": redeemed])),
             (writtenOff, Phrase("{amount} kWh since written off", ["amount": writtenOff])),
             (transferred, Phrase("{amount} kWh since transferred", ["amount": transferred])),
+            (cancelled, Phrase("{amount} kWh cancelled by the registry", ["amount": cancelled])),
         ]
         return kinds.filter { $0.amount > 0 }.map(\.label.phraseValue)
     }
@@ -135,4 +144,14 @@ package struct TodaysStanding: Sendable {
 
 extension Standing.Part {
     fileprivate var isVoid: Bool { verdict.isFault && !isRecalled && verdict != .doubted }
+}
+
+extension ProofStatement.Certificate {
+    /// Cancelled D-RECs can be requested again, and then get other numbers.
+    fileprivate func hasSameNumbers(as today: V1.Certificate) -> Bool {
+        guard let first = today.range.eacs?.lowerBound, let todaysNumber = today.number,
+            today.issued != nil
+        else { return false }
+        return today.block ?? "" == block && todaysNumber &- first == number &- run.first
+    }
 }

@@ -8,9 +8,14 @@ import { listOf, tr } from "./words.js";
 /**
  * @typedef {{range: string, kilowattHours: number, standing: string, use: string,
  *   notes: string[]}} TodaysPart
- * @typedef {{hasNewFault: boolean, redeemed: number, writtenOff: number, transferred: number}}
- *   Changes
+ * @typedef {{hasNewFault: boolean, redeemed: number, writtenOff: number, transferred: number,
+ *   cancelled: number}} Changes
  */
+
+const DAY_MILLISECONDS = 86_400_000;
+
+/** A node's own reason for not answering, as opposed to a page without a node. */
+class NodeCannotTell extends Error {}
 
 /** @type {(path: string) => Promise<any>} */
 async function askNode(path) {
@@ -66,10 +71,47 @@ function isVoid(part) {
 }
 
 /**
- * What happened to a proof's D-RECs after it was made.
- * @type {(statement: object, parts: TodaysPart[], lots: object[]) => Changes}
+ * Issued registry certificates with the range of their D-RECs, and the difference between the
+ * registry's numbers and the ledger's.
+ * @type {(certificates: object[], nameOf: (certificate: object) => string) => object[]}
  */
-function changesSince(statement, parts, lots) {
+function numberedRuns(certificates, nameOf) {
+  const issued = certificates.filter((certificate) => certificate.issued);
+  return withParsedRanges(issued.map((one) => ({ ...one, range: nameOf(one) })))
+    .map(({ range, block, number }) => ({
+      range: { ...range, first: (range.first - 1n) * 1000n + 1n, last: range.last * 1000n },
+      numbering: `${block ?? ""} ${BigInt(number) - range.first}`,
+    }));
+}
+
+/**
+ * The kWh under registry numbers that a proof shows, and that the registry has cancelled.
+ * @type {(statement: object) => Promise<number>}
+ */
+async function cancelledEnergy({ certificates, ranges }) {
+  const shown = meetings(numberedRuns(certificates, ({ range }) => range),
+    withParsedRanges(ranges.map((range) => ({ range }))))
+    .map(({ range, one }) => ({ range, numbering: one.numbering }));
+  const today = [];
+  for (const series of new Set(shown.map(({ range }) => `${range.project}-${range.vintage}`))) {
+    const path = `/v1/eacs?series=DREC${series}`;
+    let page = await askNode(path);
+    today.push(...page.items);
+    while (page.next) {
+      page = await askNode(`${path}&cursor=${encodeURIComponent(page.next)}`);
+      today.push(...page.items);
+    }
+  }
+  const valid = meetings(shown, numberedRuns(today, ({ eacs }) => eacs))
+    .filter(({ one, other }) => one.numbering === other.numbering);
+  return metEnergy(shown) - metEnergy(valid);
+}
+
+/**
+ * What happened to a proof's D-RECs after it was made.
+ * @type {(statement: object, parts: TodaysPart[], lots: object[]) => Promise<Changes>}
+ */
+async function changesSince(statement, parts, lots) {
   const met = meetings(withParsedRanges(parts), withParsedRanges(statement.standingParts));
   const added = (test) => metEnergy(met.filter(({ one, other }) => test(one) && !test(other)));
   const owned = withParsedRanges(lots.map(({ part, owner }) => ({ range: part, owner })));
@@ -79,6 +121,7 @@ function changesSince(statement, parts, lots) {
     writtenOff: added(({ use, standing }) => use === "retired" && standing !== "withdrawn"),
     transferred: metEnergy(meetings(owned, withParsedRanges(statement.lots))
       .filter(({ one, other }) => one.owner !== other.owner)),
+    cancelled: await cancelledEnergy(statement),
   };
 }
 
@@ -97,7 +140,8 @@ function todaysVerdict(parts, inReport, isRestated, changes) {
   const doubted = counted((part) => !isRecalled(part) && !isVoid(part)
     && (part.standing === "doubted" || part.notes.includes("recallProposed")));
   const isFaulty = recalled + voided > 0;
-  const { hasNewFault = isFaulty, redeemed = 0, writtenOff = 0, transferred = 0 } = changes ?? {};
+  const { hasNewFault = isFaulty, redeemed = 0, writtenOff = 0, transferred = 0, cancelled = 0 }
+    = changes ?? {};
   const found = [
     [recalled, tr("{amount} kWh recalled", { amount: recalled })],
     [voided, tr("{amount} kWh frozen or withdrawn", { amount: voided })],
@@ -105,6 +149,7 @@ function todaysVerdict(parts, inReport, isRestated, changes) {
     [redeemed, tr("{amount} kWh since redeemed", { amount: redeemed })],
     [writtenOff, tr("{amount} kWh since written off", { amount: writtenOff })],
     [transferred, tr("{amount} kWh since transferred", { amount: transferred })],
+    [cancelled, tr("{amount} kWh cancelled by the registry", { amount: cancelled })],
   ].filter(([amount]) => amount > 0).map(([, label]) => label);
   const advice = !changes ? tr("Do not accept its figures. Ask for a renewed report.")
     : isFaulty ? tr("Do not buy or count this energy.")
@@ -112,7 +157,7 @@ function todaysVerdict(parts, inReport, isRestated, changes) {
   if (isRestated && !isFaulty) {
     return ["outOfDate", tr("Out of date: a newer report has replaced it"), advice];
   }
-  if (hasNewFault || redeemed + writtenOff + transferred > 0) {
+  if (hasNewFault || redeemed + writtenOff + transferred + cancelled > 0) {
     return ["outOfDate", outOfDateHeadline(found, total, recalled, voided), advice];
   }
   if (isFaulty) {
@@ -145,8 +190,7 @@ function outOfDateHeadline(found, total, recalled, voided) {
  */
 function comparison(parts, inReport) {
   const total = countedEnergy(parts, inReport);
-  const left = countedEnergy(
-    parts.filter(({ standing }) => !["frozen", "withdrawn"].includes(standing)), inReport);
+  const left = countedEnergy(parts.filter(({ standing }) => !FAULTS.includes(standing)), inReport);
   if (left === total) return [];
   const replaced = countedEnergy(
     parts.filter(({ notes }) => notes.includes("recallReplaced")), inReport);
@@ -160,9 +204,10 @@ function comparison(parts, inReport) {
 /** @type {(result: any, network: string) => Promise<any[]>} */
 async function askForVerdict({ statement, levels, report, counted }, network) {
   const status = await askNode("/v1/status");
-  if (status.network.hash !== network || !status.ready) throw new Error("this node cannot tell");
-  // An earlier state would look like a later change.
-  if (statement && status.height < levels.current.height) throw new Error("this node is behind");
+  // An earlier state would look like a later change, and a node that is cut off stays ready.
+  const isBehind = status.height < (statement ? levels.current.height : report.lastBlock)
+    || Date.now() - Date.parse(status.headTime) > DAY_MILLISECONDS;
+  if (status.network.hash !== network || !status.ready || isBehind) throw new NodeCannotTell();
   const parts = [];
   const lots = [];
   let isRestated = false;
@@ -178,7 +223,7 @@ async function askForVerdict({ statement, levels, report, counted }, network) {
     isRestated ||= (redemption.restatements ?? []).some(({ claim }) => claim === report.claim);
   }
   const all = parts.flat();
-  const changes = statement ? changesSince(statement, all, lots.flat()) : null;
+  const changes = statement ? await changesSince(statement, all, lots.flat()) : null;
   const [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes);
   const isQuestioned = verdict !== "valid" && all.some((part) =>
     FAULTS.includes(part.standing) || part.notes.includes("recallProposed"));
@@ -204,5 +249,9 @@ export async function todaysStanding(result, network, isOffline) {
   }
   const unknown = unknownBox(
     tr("A file cannot show later recalls or suspensions. Check it on a member’s site."));
-  return isOffline ? unknown : askForVerdict(result, network).catch(() => unknown);
+  if (isOffline) return unknown;
+  const elsewhere = unknownBox(
+    tr("This site is behind, or belongs to another network. Check the file on another."));
+  return askForVerdict(result, network)
+    .catch((error) => (error instanceof NodeCannotTell ? elsewhere : unknown));
 }
