@@ -17,6 +17,17 @@ package protocol TransactionJournal: Sendable {
     func discard(_ transaction: SignedBytes) async throws
 }
 
+extension Signer {
+    /// Runs steps that a second run of the same work skips or safely repeats. A journal takes any
+    /// other final transaction as proof that the whole work is done.
+    @discardableResult
+    package static func repeatable<Value>(
+        if condition: Bool = true, _ steps: () async throws -> Value
+    ) async rethrows -> Value {
+        try await $isRepeatable.withValue(condition || isRepeatable) { try await steps() }
+    }
+}
+
 /// The nonce that the first key of a transaction takes.
 package enum NonceChoice: Sendable, Equatable {
     case next

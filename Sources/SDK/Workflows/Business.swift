@@ -10,7 +10,8 @@ package import Wire
 /// Carries out procedures for an account: sales, project pages, cases and oversight.
 ///
 /// Some take several transactions. Each leaves a state from which the missing step can be seen and
-/// repeated.
+/// repeated. Those before the deciding one are `Signer.repeatable`, so that a portal's retry
+/// finishes the procedure.
 package struct Business: Sendable {
     /// The result of a procedure.
     package struct Outcome: Sendable {
@@ -18,6 +19,11 @@ package struct Business: Sendable {
         package let number: LogIndex
         package let message: Phrase
     }
+
+    /// The procedures that succeed again when they are done, and then change nothing.
+    private static let repeatable: Set<Procedure> = [
+        .openFacility, .closeDevices, .issue, .openRecall, .drawSample,
+    ]
 
     package let signer: Signer
     package let documents: DocumentClient
@@ -49,7 +55,9 @@ package struct Business: Sendable {
         let text: RequestText = try await numberingDevices(in: text)
         let result = try await ProposalLog.collect {
             try await accountingToClients(after: procedure, text) {
-                try await carryOut(procedure, text, files)
+                try await Signer.repeatable(if: Self.repeatable.contains(procedure)) {
+                    try await carryOut(procedure, text, files)
+                }
             }
         }
         guard !result.proposals.isEmpty else { return result.value }
@@ -136,6 +144,19 @@ package struct Business: Sendable {
     @discardableResult
     func submit(_ action: AnyAction) async throws -> LogIndex {
         try await signer.submit(action, channel: channel).index
+    }
+
+    /// For a procedure whose second run plans only the actions that are left.
+    ///
+    /// - Returns: their entries.
+    @discardableResult
+    func submit(inTurn actions: [AnyAction]) async throws -> [LogIndex] {
+        var entries: [LogIndex] = []
+        try await WorkProgress.forEach(actions) { action in
+            let isLast: Bool = entries.count == actions.count - 1
+            entries.append(try await Signer.repeatable(if: !isLast) { try await submit(action) })
+        }
+        return entries
     }
 
     /// Uploads a document, and returns the action that commits to it.

@@ -1,5 +1,6 @@
 """Steps of a sale that take several transactions, with a kill around each commit to the portal's file."""
 
+import datetime
 import json
 import os
 import re
@@ -52,8 +53,8 @@ class SaleKillTests(KillSteps):
         self.at_every_step(lambda _: buyer.ask("POST", "/my/basket", form), check, 10)
 
     @pytest.mark.slow
-    def test_an_escrow_gets_one_invoice_and_the_overview_asks_for_a_missing_one(self):
-        seller, form, missing = self.site.person, {"address": "Kisumu", "bank": "KCB"}, []
+    def test_an_escrow_gets_one_invoice_when_its_form_is_sent_again(self):
+        seller, form = self.site.person, {"address": "Kisumu", "bank": "KCB"}
 
         def prepare():
             sale = self.number(
@@ -64,16 +65,42 @@ class SaleKillTests(KillSteps):
             return seller.ask("POST", f"/my/sales/{form['sale']}", form)
 
         def check(step, _):
-            if "A sale has no invoice yet" in seller.ask("GET", "/my")[2]:
-                missing.append(step)
-                form.update(do="sale-invoice", number=secrets.token_hex(16))
-                send(step)
             self.assertEqual((self.count("/v1/sales"), self.count("/v1/documents?kind=message")), (step, step))
             prepare()
 
         prepare()
         self.at_every_step(send, check, 6)
-        self.assertTrue(missing)
+
+    def test_a_retry_with_the_same_key_finishes_an_acceptance(self):
+        body = {"address": "Kisumu", "bank": "KCB"}
+
+        def prepare():
+            sale = self.number(
+                "sale", "request", "--page", self.page, "--kilowatt-hours", "1", "--billing", "Kiel", *self.buying)
+            body.update(sale=sale, invoiceNumber=sale)
+
+        def check(step, answer):
+            self.assertEqual(answer[0], 200, answer)
+            self.assertEqual((self.count("/v1/sales"), self.count("/v1/documents?kind=message")), (step, step))
+            prepare()
+
+        prepare()
+        self.at_every_step(lambda step: self.site.act("sale-accept", body, f"accept-{step}"), check, 6)
+
+    @pytest.mark.slow
+    def test_a_retry_with_the_same_key_finishes_a_forward_purchase(self):
+        site = self.site
+        site.token = self.user("bea", self.buying).token()
+        site.account = site.buyer
+        first = datetime.date.today() + datetime.timedelta(2)
+        body = {"page": self.page, "kilowattHours": 1, "billing": "Kiel", "firstDay": str(first),
+                "lastDay": str(first + datetime.timedelta(60))}
+
+        def check(step, answer):
+            self.assertEqual(answer[0], 200, answer)
+            self.assertEqual((self.count("/v1/reservations"), self.count("/v1/documents?kind=request")), (step, step))
+
+        self.at_every_step(lambda step: site.act("sale-request", body, f"request-{step}"), check, 6)
 
     def test_an_admission_ends_with_one_account_one_case_and_its_review(self):
         site, form = self.site, {"choice": "accept", "verified": "yes", "sure": "yes"}

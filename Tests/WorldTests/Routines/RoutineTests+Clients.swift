@@ -83,6 +83,51 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a correction of future energy lowers only its own client's share`() async throws {
+        try await TestMember.run { member in
+            let seller = try await member.token(.aggregator)
+            for client in [TestAccount.owner, .neighbour] {
+                try await member.drec("account delegation set A5 --roles trading", as: client)
+            }
+            let page = try await seller.act(
+                "A5/page-publish",
+                [
+                    "name": "Roofs", "devices": "D1..2", "price": 100, "currency": "EUR",
+                    "consent": true, "forward": true,
+                ])
+            let request = try await member.token(.buyer).act(
+                "A4/sale-request",
+                [
+                    "page": page["number"] ?? 0, "kilowattHours": 200, "billing": "Acme",
+                    "firstDay": "\(member.ago(-1))", "lastDay": "\(member.ago(-60))",
+                ])
+            let sale: [String: Any] = ["sale": request["sale"] ?? 0]
+            func invoiceNextMonth(_ number: String) async throws {
+                try await member.pass(days: 31)
+                let fields = ["invoiceNumber": number, "address": "Kisumu", "bank": "KCB"]
+                try await seller.act("A5/sale-invoice", sale.merging(fields) { $1 })
+            }
+            try await seller.act("A5/sale-accept", sale)
+            try await member.pass(days: 4)
+            let day = member.ago(1)
+            try await member.generate(40)
+            try await invoiceNextMonth("1")
+            try await member.drec("transfer 40kWh --to A2", as: .buyer)
+            try member.write(TestMember.table(day, kilowattHours: 10), to: "lower.csv")
+            try await member.drec("readings submit @lower.csv --replace --yes", as: .owner)
+            try await member.generate(50, for: .neighbour)
+            try await invoiceNextMonth("2")
+            for (client, invoiced) in [
+                (TestAccount.owner, ["4.00", "-3.00"]), (.neighbour, ["5.00"]),
+            ] {
+                let shares =
+                    try await member.token(client).get("/v1/acting/\(client.id)/earnings").json()[
+                        "shares"] as? [[String: String]]
+                #expect(shares?.compactMap { $0["invoiced"] } == invoiced)
+            }
+        }
+    }
+
     @Test func `a token answers a reservation`() async throws {
         try await TestMember.run { member in
             try await member.drec(

@@ -23,6 +23,13 @@ final class OperationJournal: TransactionJournal {
         self.client = client
     }
 
+    /// The transactions that do not show that the operation is done are stored apart.
+    private var repeatableSteps: Outbox.Operation {
+        Outbox.Operation(
+            number: Digest.sha256(operation.number + Array("repeatable".utf8)).bytes,
+            seconds: operation.seconds)
+    }
+
     /// Settles the attempts of earlier runs. It returns only if something must be signed.
     ///
     /// - Throws: ``Outbox/Done``, ``Outbox/OtherRequest``, or that an attempt is pending.
@@ -34,6 +41,10 @@ final class OperationJournal: TransactionJournal {
             throw Outbox.OtherRequest()
         }
         try await checkLedger()
+        // The work decides by the ledger what is left, so no step may become final behind its back.
+        for bytes in try await store.attempts(of: repeatableSteps).compactMap(\.bytes) {
+            _ = try await client.resend(bytes)
+        }
         guard let last = attempts.last, let bytes = last.bytes else { return }
         switch try await client.resend(bytes) {
         case .final(let entry): throw Outbox.Done(entry: entry, request: last.request)
@@ -95,7 +106,8 @@ final class OperationJournal: TransactionJournal {
         // may be final in that state.
         try await checkLedger()
         try await store.record(
-            transactions, of: operation, at: store.clock.seconds)
+            transactions, of: Signer.isRepeatable ? repeatableSteps : operation,
+            at: store.clock.seconds)
         state.withLock { $0.own.formUnion(transactions.map(\.id)) }
     }
 

@@ -33,8 +33,11 @@ extension Business {
             $0.key > $1.key
         }) {
             do {
-                let receipt: FinalReceipt = try await ReadWithdrawal(placedFor: entry, client)
-                    .submit(rows: rows.map { Int($0.place) }.sorted(), signer, channel: channel)
+                let isLast: Bool = done + rows.count == readings.count
+                let receipt: FinalReceipt = try await Signer.repeatable(if: !isLast) {
+                    try await ReadWithdrawal(placedFor: entry, client)
+                        .submit(rows: rows.map { Int($0.place) }.sorted(), signer, channel: channel)
+                }
                 latest = receipt.index
                 done += rows.count
                 lost += receipt.events.first(V1.ReadsWithdrawn.self)?.lostWattHours ?? 0

@@ -196,8 +196,9 @@ extension Business {
             let fields: [String: String] = [
                 "subject": subject.localized, "about": device.id.description, "note": note,
             ]
-            finding.evidence = try await openCase(
-                fields, files: files, to: [device.owner, .initiative])
+            finding.evidence = try await Signer.repeatable {
+                try await openCase(fields, files: files, to: [device.owner, .initiative])
+            }
         }
         var action: ProtoInspect = ProtoInspect()
         action.step = .findings

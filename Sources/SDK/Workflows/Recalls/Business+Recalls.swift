@@ -142,10 +142,12 @@ extension Business {
         }
         try await requireConfirmable(recall)
         let warnings: [Phrase] = try await warningAboutLaterEnergy(in: recall)
-        try await explain(note, about: recall)
+        try await Signer.repeatable { try await explain(note, about: recall) }
         for one in recall.unconfirmed {
             repeat {
-                try await submit(.recall(ProtoRecall(.confirm, of: one)))
+                try await Signer.repeatable(if: one.entry != recall.unconfirmed.last?.entry) {
+                    try await submit(.recall(ProtoRecall(.confirm, of: one)))
+                }
             } while try await !client.get(.recall(one.entry)).complete
         }
         let owed: UInt64 = try await recallCase(&input).owed
@@ -221,8 +223,8 @@ extension Business {
         guard !actions.isEmpty else {
             throw ClientFailure.refused(Phrase("Only the producer or a holder can appeal."))
         }
-        try await explain(note, files, about: recall)
-        for action in actions { try await submit(.recall(action)) }
+        try await Signer.repeatable { try await explain(note, files, about: recall) }
+        try await submit(inTurn: actions.map { .recall($0) })
         return sent
     }
 
@@ -243,8 +245,8 @@ extension Business {
                 : $0.status == .open || $0.status.isContestable || $0.reviewerBanned == true
         }
         guard !due.isEmpty else { throw refusal(of: recall) }
-        try await explain(note, about: recall)
-        for one in due { try await submit(.recall(ProtoRecall(step, of: one))) }
+        try await Signer.repeatable { try await explain(note, about: recall) }
+        try await submit(inTurn: due.map { .recall(ProtoRecall(step, of: $0)) })
         return Outcome(
             number: recall.number,
             message: step == .uphold

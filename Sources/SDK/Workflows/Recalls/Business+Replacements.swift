@@ -31,7 +31,7 @@ extension Business {
 
     func replaceRecalled(_ input: inout RequestReader) async throws -> Outcome {
         let settlement: Settlement = try await settlement(&input)
-        try await WorkProgress.forEach(settlement.steps) { try await submit(.recall($0)) }
+        try await submit(inTurn: settlement.steps.map { .recall($0) })
         let amount: UInt64 = settlement.amount
         let done: Phrase =
             settlement.isWaiver

@@ -50,7 +50,7 @@ extension Business {
     func declareIfNew(_ action: ProtoDeclare) async throws {
         guard action != ProtoDeclare(), try await client.hasRules10(), try await isNew(action)
         else { return }
-        try await submit(.declare(action))
+        try await Signer.repeatable { try await submit(.declare(action)) }
     }
 
     private func isNew(_ action: ProtoDeclare) async throws -> Bool {

@@ -215,7 +215,9 @@ extension Business {
         if let warning = try await trading.mixingWarning(about: ranges) { news.append(warning) }
         var entry: LogIndex = .init(0)
         for range in ranges {
-            entry = try await submit(trading.action(for: RegistryRequest(range, programme: number)))
+            entry = try await Signer.repeatable(if: range != ranges.last) {
+                try await submit(trading.action(for: RegistryRequest(range, programme: number)))
+            }
         }
         return Outcome(number: entry, message: Phrase(sentences: news))
     }

@@ -38,12 +38,12 @@ extension Business {
             let devices: [V1.Device] = try await devices(
                 of: header, among: chosen, revokes: review.revoke)
             let named: DeviceRanges? = review.revoke ? nil : try await document(number).devices()
-            try await WorkProgress.forEach(
-                actions(like: review, on: terms, for: devices, named: named)
-            ) {
-                try await submit(.reviewDocument($0))
+            let steps: [ProtoReviewDocument] = actions(
+                like: review, on: terms, for: devices, named: named)
+            sentences += try await Signer.repeatable(if: !review.revoke) {
+                try await submit(inTurn: steps.map { .reviewDocument($0) })
+                return review.revoke ? [] : try await issueWaiting(of: devices, header.author)
             }
-            if !review.revoke { sentences += try await issueWaiting(of: devices, header.author) }
         } else {
             review.firstDay = terms.firstDay?.rawValue ?? 0
             review.checkedMeters = terms.checksMeters ?? false

@@ -138,31 +138,26 @@ extension Business {
         return months.sorted { $0.key > $1.key }.map(V1.Delivery.init)
     }
 
-    /// Divides an invoice's energy by what each producer has delivered and is not invoiced yet.
-    private func producers(of wattHours: UInt64, before month: CivilMonth, in deal: Deal)
-        async throws -> [[AccountID: UInt64]]
+    /// The Wh that each producer has delivered and that are not invoiced yet. They are negative
+    /// for a producer that has lowered invoiced readings.
+    private func producers(before month: CivilMonth, in deal: Deal) async throws -> [[AccountID:
+        Int64]]
     {
         guard deal.producers.count > 1, let entry = deal.terms?.reservation else { return [] }
-        var claims: [ProportionalShares.Claim] = []
+        var parts: [AccountID: Int64] = [:]
         for producer in deal.producers {
-            let due: UInt64 = try await client.all(.deliveries(to: entry, by: producer)).filter {
-                $0.month < month
-            }.reduce(0) { $0 + $1.wattHours }
-            let invoiced: UInt64 = deal.validInvoices.reduce(0) { sum, invoice in
-                let parts: [AccountID: UInt64] =
-                    invoice.document.sale.producers.first ?? [
-                        deal.seller: invoice.terms.lines[0].wattHours
-                    ]
-                return sum + parts[producer, default: 0]
+            for delivery in try await client.all(.deliveries(to: entry, by: producer))
+            where delivery.month < month {
+                parts[producer, default: 0] += Int64(clamping: delivery.wattHours)
             }
-            claims.append(.init(replaced: 0, owed: due - min(due, invoiced)))
         }
-        return [
-            Dictionary(
-                uniqueKeysWithValues: zip(
-                    deal.producers, ProportionalShares.divide(wattHours, among: claims)
-                ).filter { $1 > 0 })
-        ]
+        for invoice in deal.validInvoices {
+            let own: Int64 = .init(clamping: invoice.terms.lines[0].wattHours)
+            parts.merge(
+                (invoice.document.sale.producers.first ?? [deal.seller: own]).mapValues(-),
+                uniquingKeysWith: +)
+        }
+        return [parts.filter { $1 != 0 }]
     }
 
     /// The invoice that is due; nil if everything is invoiced.
@@ -203,7 +198,7 @@ extension Business {
                 upTo: terms, after: deal.validInvoices)
         }
         var draft: SaleDocument = .init(terms)
-        draft.producers = try await producers(of: terms.lines[0].wattHours, before: month, in: deal)
+        draft.producers = try await producers(before: month, in: deal)
         draft.series = try await client.projects(reservation.projects).values.flatMap(\.series).map(
             \.id
         ).sorted().map { "DREC\($0)" }.joined(separator: ", ")

@@ -36,7 +36,9 @@ extension Business {
         var numbers: [LogIndex] = []
         var news: [Phrase] = [Phrase("The request is sent.")]
         for var purchase in purchases {
-            if purchase.terms.hasIRECs, let sent = try await resume(&purchase, order: order) {
+            let hasSteps: Bool = purchase.terms.hasIRECs || purchase.period != nil
+            let sent: LogIndex? = hasSteps ? try await resume(&purchase, order: order) : nil
+            if let sent, purchase.terms.hasIRECs {
                 numbers.append(sent)
                 news = [
                     Phrase(
@@ -49,9 +51,15 @@ extension Business {
                 continue
             }
             if purchase.period != nil, purchase.terms.reservation == nil {
-                purchase.terms.reservation = try await reserve(purchase)
+                purchase.terms.reservation = try await Signer.repeatable {
+                    try await reserve(purchase)
+                }
             }
-            numbers.append(try await send(purchase, billing: billing, note: note, order: order))
+            let isLast: Bool = numbers.count == purchases.count - 1
+            let number: LogIndex = try await Signer.repeatable(if: !isLast) {
+                try await send(purchase, billing: billing, note: note, order: order)
+            }
+            numbers.append(number)
         }
         news += purchases.map(\.terms.sentence)
         if numbers.count > 1 {
@@ -220,7 +228,9 @@ extension Business {
         agreed.order = order.isEmpty ? deal.request.sale.order : order
         let request: AnyAction = try await upload(
             .request, agreed.fields, to: [deal.seller], in: deal.thread.number)
-        if !deal.request.header.withdrawn { try await withdraw(deal.request.header) }
+        if !deal.request.header.withdrawn {
+            try await Signer.repeatable { try await withdraw(deal.request.header) }
+        }
         return Outcome(
             number: try await submit(request),
             message: Phrase(sentences: [Phrase("You have agreed to the terms."), offer.sentence]))

@@ -114,6 +114,11 @@ extension Business {
 
     func accept(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
         let deal: Deal = try await deal(&input, as: \.seller)
+        if let escrow = deal.sale, escrow.status.isOpen, deal.invoices.isEmpty {
+            // An interrupted acceptance lacks only its invoice.
+            let sent: Outcome = try await invoice(&input, files)
+            return Outcome(number: escrow.entry, message: sent.message)
+        }
         let state: ForwardState? = try await forwardState(of: deal)
         // Energy that already goes to the buyer must be invoiced, whatever became of the request.
         guard deal.isNegotiating || deal.stage == .agreed || state?.isDelivering == true,
@@ -139,7 +144,9 @@ extension Business {
         var sale: ProtoOpenSale = ProtoOpenSale()
         (sale.request, sale.buyer) = (deal.request.header.number.rawValue, deal.buyer.rawValue)
         (sale.ranges, sale.payBy) = (found.ranges.map { ProtoRange($0) }, due.rawValue)
-        let entry: LogIndex = try await open(sale, gathering: terms.bundled(found.lines))
+        let entry: LogIndex = try await Signer.repeatable {
+            try await open(sale, gathering: terms.bundled(found.lines))
+        }
         do { try await submit(numbered: invoice, &input) } catch let invalid as InvalidRequest {
             // A colleague has used the number since the first check.
             let next = Phrase(
@@ -205,10 +212,13 @@ extension Business {
         }
         var acceptance: SaleDocument = .init()
         acceptance.clients = Set(state.openByOwner.keys).subtracting(deal.producers).sorted()
+        let commits: Bool = !waits && state.open.count > 0
         if deal.stage != .agreed || !acceptance.clients.isEmpty {
-            try await submit(upload(.accepted, acceptance, about: deal.request, in: deal, &input))
+            let message: AnyAction = try await upload(
+                .accepted, acceptance, about: deal.request, in: deal, &input)
+            try await Signer.repeatable(if: commits) { try await submit(message) }
         }
-        guard !waits, state.open.count > 0 else {
+        guard commits else {
             return Outcome(number: deal.thread.number, message: Phrase("The terms are accepted."))
         }
         try await answer(state, declines: false)
@@ -218,9 +228,12 @@ extension Business {
     }
 
     private func answer(_ state: ForwardState, declines: Bool) async throws {
-        for (owner, devices) in state.openByOwner where devices.count > 0 {
-            _ = try await ReservationAnswers(signer(for: owner), channel: channel).answer(
-                state.reservation.entry, devices, declined: declines)
+        var left: [AccountID: DeviceRanges] = state.openByOwner.filter { $1.count > 0 }
+        while let (owner, devices) = left.popFirst() {
+            try await Signer.repeatable(if: declines || !left.isEmpty) {
+                try await ReservationAnswers(signer(for: owner), channel: channel).answer(
+                    state.reservation.entry, devices, declined: declines)
+            }
         }
     }
 
@@ -261,10 +274,12 @@ extension Business {
                 Phrase("Devices are already committed, so the seller has to accept the terms."))
         }
         if account == deal.buyer {
+            var steps: [AnyAction] = []
             if let reservation = state?.reservation, reservation.end > max(now, reservation.start) {
-                try await submit(ending(reservation.entry, releasing: nil))
+                steps.append(ending(reservation.entry, releasing: nil))
             }
-            if input.text(.note) != nil { try await submit(upload(.note, in: deal, &input)) }
+            if input.text(.note) != nil { steps.append(try await upload(.note, in: deal, &input)) }
+            try await Signer.repeatable { try await submit(inTurn: steps) }
             return try await withdraw(deal.request.header)
         }
         if let state, state.open.count > 0, state.reservation.end > now {

@@ -147,16 +147,18 @@ package struct SaleDocument: Equatable, Sendable {
         }
     }
 
-    /// In a sale across clients: the Wh of each producer, for each line of an invoice.
-    var producers: [[AccountID: UInt64]] {
+    /// In a sale across clients: the Wh of each producer, for each line of an invoice. They are
+    /// negative where it deducts a correction.
+    var producers: [[AccountID: Int64]] {
         get {
             (0..<SaleTerms.lineLimit).lazy.map { fields["producers.\($0)"] }.prefix { $0 != nil }
                 .map { text in
                     (text ?? "").split(separator: " ").reduce(into: [:]) { all, item in
                         let parts: [String] = item.split(separator: ":").map { String($0) }
                         guard parts.count == 2, let id = AccountID(argument: parts[0]),
-                            let energy = UInt64(decimal: parts[1]),
-                            energy <= SaleTerms.kilowattHours.upperBound * WattHours.perDREC
+                            let energy = Int64(parts[1]),
+                            energy.magnitude <= SaleTerms.kilowattHours.upperBound
+                                * WattHours.perDREC
                         else { return }
                         all[id] = energy
                     }

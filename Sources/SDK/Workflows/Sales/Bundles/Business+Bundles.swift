@@ -80,14 +80,14 @@ extension Business {
 
     /// The Wh of each producer in each line; empty if the account sells only for itself.
     func producers(of lines: [[DRECRange]], in terms: SaleTerms) async throws -> [[AccountID:
-        UInt64]]
+        Int64]]
     {
         guard terms.lines.contains(where: \.isBundle) else { return [] }
-        var found: [[AccountID: UInt64]] = []
+        var found: [[AccountID: Int64]] = []
         for (line, ranges) in zip(terms.lines, lines) {
             let parts: [AccountID: [DRECRange]] =
                 line.isBundle ? try await byProducer(ranges) : [account: ranges]
-            found.append(parts.mapValues { $0.kilowattHours * WattHours.perDREC })
+            found.append(parts.mapValues { Int64(clamping: $0.kilowattHours * WattHours.perDREC) })
         }
         return found
     }

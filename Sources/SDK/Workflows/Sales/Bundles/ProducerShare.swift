@@ -46,12 +46,19 @@ extension Invoice {
 }
 
 extension Int128 {
-    /// Rounds each part down, and gives the rest to the largest remainders.
+    /// Rounds each part down, and gives the rest to the largest remainders. A weight may be
+    /// negative.
     fileprivate func divided(by weights: [AccountID: Int128]) -> [AccountID: Int128] {
         let total: Int128 = weights.values.reduce(0, +)
-        guard total > 0 else { return [:] }
+        // Another program's invoice can have weights that nearly cancel out.
+        let largest: Int128 = weights.values.map(abs).max() ?? 0
+        guard total > 0, !multipliedReportingOverflow(by: largest / total + 1).overflow else {
+            return [:]
+        }
         let exact: [AccountID: (quotient: Int128, remainder: Int128)] = weights.mapValues {
-            total.dividingFullWidth(multipliedFullWidth(by: $0))
+            let part: (quotient: Int128, remainder: Int128) = total.dividingFullWidth(
+                multipliedFullWidth(by: $0))
+            return part.remainder < 0 ? (part.quotient - 1, part.remainder + total) : part
         }
         var parts: [AccountID: Int128] = exact.mapValues(\.quotient)
         let order: [AccountID] = exact.sorted {
