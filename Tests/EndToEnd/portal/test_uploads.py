@@ -91,6 +91,25 @@ class UploadTests(UploadCase):
         _, person = self.developer_with_roof("imani")
         self.assertNotRegex(self.review(person, person.upload(stated)[1]), proposal)
 
+    def test_a_remembered_zone_yields_to_that_of_other_devices(self):
+        account, owner = self.register("developer")
+        sites = {"maipu": ("CHL", "-33.51", "-70.76", 3), "bali": ("IDN", "-8.65", "115.22", 16)}
+        for name, (country, latitude, longitude, _) in sites.items():
+            self.device(owner, name, "--country", country, "--latitude", latitude, "--longitude", longitude)
+        person = self.member("camila", owner)
+        for number, name in enumerate(["maipu", "bali"] * 2):
+            self.confirm(person, self.review(person, person.upload(OWN + day(name, 2 + number // 2, 50_000))[1]))
+            entry = self.json("transaction", "list", "--account", account, "--action", "submit-reads")["items"][0]
+            readings = self.network.get(f"/v1/entries/{entry['entry']}/reads")[1].decode()
+            self.assertIn(f"T{sites[name][3]:02}:00:00", readings)
+        self.assertEqual(self.active(account), 200)
+
+        # Hours do not show their zone, so the remembered one stays, with a link to the devices' own.
+        hour = "maipu,2024-03-{0}T13:00{1},2024-03-{0}T14:00{1},5000\n"
+        self.drec("readings", "submit", self.write("hour.csv", OWN + hour.format(10, "-03:00")), *owner)
+        page = self.review(person, person.upload(OWN + hour.format(12, ""))[1])
+        self.assertRegex(page, r'class="notice[^\n]*href="[^"]*time-zone=America(/|%2F)Santiago')
+
     def test_the_forecast_is_what_happens(self):
         account, ann = self.developer_with_roof("ann")
         self.confirm(ann, self.review(ann, ann.upload(OWN + day("roof", 1, 10_700))[1], "Issue 10 D-RECs"))

@@ -51,11 +51,17 @@ struct JobPage: VisitorPage {
         return .page(UploadReviewView(model: try await review(job, values)).page)
     }
 
-    /// A file that names no time zone is read in its devices' zone. The confirmation's hidden
-    /// fields then name that zone, so the job records what was shown.
+    /// A file that names no time zone is read in its devices' zone, even if an earlier file of
+    /// other devices had another. The confirmation's hidden fields then name that zone, so the job
+    /// records what was shown.
     private func review(_ job: Job, _ values: FormValues) async throws -> UploadReviewModel {
-        let model: UploadReviewModel = try await examine(file(job, values), of: job)
-        guard case .readings(let found) = model.content, let zone = found.proposedZone else {
+        var model: UploadReviewModel = try await examine(file(job, values), of: job)
+        guard case .readings(let found) = model.content, let proposal = found.proposedZone,
+            values.filled(ReadChoice.timeZone.rawValue) == nil
+        else { return model }
+        let zone: String = proposal.name
+        guard proposal.fitsReadings else {
+            model.devicesZone = zone
             return model
         }
         var choices: ReadChoices = model.choices

@@ -23,12 +23,18 @@ struct UploadReviewModel {
     var deviceNames: [String] = []
     /// The devices' time zone, if it applies because neither the file nor the user named one.
     var assumedZone: String?
+    /// The devices' time zone, if it does not apply because their readings may follow another.
+    var devicesZone: String?
 
     /// Whether the choices are those of an earlier file with the same columns.
     var isRemembered: Bool {
         var mapping: ReadChoices = choices.mapping
-        if assumedZone != nil { mapping.timeZone = nil }
-        return mapping != ReadChoices() && mapping == job.choices.mapping
+        var earlier: ReadChoices = job.choices.mapping
+        if assumedZone != nil {
+            mapping.timeZone = nil
+            earlier.timeZone = nil
+        }
+        return mapping != ReadChoices() && mapping == earlier
     }
 
     /// The figures that a confirmation refers to; empty if there are no exact ones.

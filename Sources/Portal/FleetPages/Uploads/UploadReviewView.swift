@@ -20,7 +20,7 @@ struct UploadReviewView {
             if !found.isWide {
                 subtitle.append(tr("{count} row", plural: "{count} rows", count: found.total))
             }
-            body = assumedZone + readings(found)
+            body = assumedZone + otherZone + readings(found)
         case .devices(let found): body = DeviceReviewView(model: model, found: found).html
         case .unread(let problem, let outline):
             body = options(outline, nil).unread(problem, back: model.job.menu)
@@ -57,6 +57,21 @@ struct UploadReviewView {
             <a>read it in UTC</a>, or choose another zone below.
             """, ["zone": zone], link: universal.url(model.job.url, replaces: model.replaces))
         return .notice(text, .neutral)
+    }
+
+    private var otherZone: HTML {
+        guard let zone = model.devicesZone, let applied = model.choices.timeZone else {
+            return .empty
+        }
+        var local: ReadChoices = model.choices
+        local.timeZone = zone
+        let text: HTML = tr(
+            """
+            This file is read in {applied}, like your last one with these columns. Its devices \
+            are in another time zone: <a>read it in {zone}</a>.
+            """, ["applied": applied, "zone": zone],
+            link: local.url(model.job.url, replaces: model.replaces))
+        return .notice(text, .waiting)
     }
 
     private func options(_ outline: ColumnOutline?, _ found: ReadingsFindings?)

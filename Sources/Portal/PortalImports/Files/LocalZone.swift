@@ -8,9 +8,23 @@ package enum LocalZone {
     /// A proposal must hold for all devices of a file, so larger fleets get none.
     private static let deviceLimit: Int = 1_000
 
-    /// Nil if the devices' clocks show UTC or differ, or if their readings have other days.
-    static func name(for forecast: ReadForecast, _ client: NodeClient) async throws -> String? {
-        guard forecast.file.assumesZone, !forecast.file.isDerived,
+    /// The zone of a file's devices, where the file is read in another.
+    package struct Proposal: Codable, Sendable {
+        package let name: String
+        /// Whether the devices have no readings, or their latest ones cover its whole days. After
+        /// other readings, a change of zone may leave a gap or an overlap.
+        package let fitsReadings: Bool
+    }
+
+    /// Nil if the devices' clocks differ, or if the file or a choice of UTC settles the zone.
+    ///
+    /// - Parameter chosen: the zone among the user's choices.
+    static func proposal(for forecast: ReadForecast, chosen: String?, _ client: NodeClient)
+        async throws -> Proposal?
+    {
+        guard let applied = Zone(chosen ?? "UTC"), chosen != "UTC",
+            forecast.file.assumesZone || chosen != nil && forecast.file.zones == [applied.name],
+            !forecast.file.isDerived,
             forecast.counts[.unchecked] == nil, forecast.series.count <= deviceLimit
         else { return nil }
         let ids: [DeviceID] = forecast.series.values.map(\.device.id)
@@ -19,14 +33,14 @@ package enum LocalZone {
         let zones: [Zone] = names.compactMap { $0.flatMap { Zone($0) } }
         let clocks: Set<[Int]> = Set(zones.map { offsets(of: $0, from: client.clock.now) })
         guard zones.count == names.count, clocks.count == 1,
-            clocks.joined().contains(where: { $0 != 0 }),
+            !clocks.contains(offsets(of: applied, from: client.clock.now)),
             let zone = zones.min(by: { $0.name < $1.name })
         else { return nil }
         var recorded: RecordedReads = forecast.recorded
         let latest: [ExternalID: ReadRow] = try await recorded.latest(
             of: Array(forecast.series.keys))
-        // After readings in UTC, a change of zone would leave a gap or an overlap.
-        return latest.values.allSatisfy { hasWholeDays($0, in: zone) } ? zone.name : nil
+        return Proposal(
+            name: zone.name, fitsReadings: latest.values.allSatisfy { hasWholeDays($0, in: zone) })
     }
 
     /// The device's own midnight, unless its zone is unknown or its readings follow UTC days.

@@ -53,7 +53,7 @@ package struct ReadingsFindings: Codable, Sendable {
     package var notes: [Phrase] = []
     package var unitNote: Phrase?
     /// The devices' time zone, if the file is read in UTC only because it states none.
-    package var proposedZone: String?
+    package var proposedZone: LocalZone.Proposal?
     package var evidence = GenerationEvidence()
     package var counts: [ReadForecast.Outcome: Int] = [:]
     package var refusals = RefusalSummary()
@@ -110,7 +110,8 @@ extension ReadingsFindings {
         let all = try await findDevices(forecast, excessive: excessive)
         try await findOwners(of: all, forecast, waits: upload.choices.waits == true, client)
         result.expect(issuance)
-        proposedZone = try await LocalZone.name(for: forecast, client)
+        proposedZone = try await LocalZone.proposal(
+            for: forecast, chosen: upload.choices.timeZone, client)
         switch export?.list {
         case .refused: try export?.write(file.text(of: reasons, for: upload.choices.language))
         case .devices: try export?.write(all)
