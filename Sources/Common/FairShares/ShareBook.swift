@@ -99,8 +99,9 @@ package final class ShareBook: Sendable {
             var spent: [Key: Double] = [:]
             for (party, limit) in Self.limits(rule, consumer, client: client) {
                 let key: Key = Key(share: share, party: party)
-                // A clock that was set back must not prolong the wait.
-                let whole: Double = min(state.recent[key] ?? state.older[key] ?? 0, now + span)
+                var whole: Double = state.recent[key] ?? state.older[key] ?? 0
+                // Only a clock that was set back leaves a share spent for longer than its span.
+                if whole > now + span + 1 { whole = now }
                 let next: Double =
                     max(now, whole) + span * Double(amount) / Double(limit * rule.unit)
                 // Sums of fractions are not exact.

@@ -26,6 +26,13 @@ import Testing
         try book.spend(of: .documents, for: ann, at: Timestamp(noon.rawValue + 432))
     }
 
+    @Test func `a share is whole again after a fast clock is corrected`() throws {
+        let book = ShareBook()
+        try book.spend(of: .documents, for: ann, at: Timestamp(noon.rawValue + 400 * 86_400))
+        for _ in 0..<200 { try book.spend(of: .documents, for: ann, at: noon) }
+        #expect(throws: ShareExceeded.self) { try book.spend(of: .documents, for: ann, at: noon) }
+    }
+
     @Test func `a limit of one is singular, and a long wait is in hours`() {
         let refusal = ShareExceeded(
             share: .documents, limit: 1, isCommon: false, retrySeconds: 86_400)

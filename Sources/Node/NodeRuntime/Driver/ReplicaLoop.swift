@@ -62,6 +62,8 @@ struct ReplicaLoop {
     // MARK: Taking in
 
     mutating func start(in group: inout Group) async throws {
+        let ownKey: PublicKey? = driver.peers?.tlsKey.publicKey
+        health.note { $0.ownKey = ownKey }
         relink()
         showProgress()
         let head = machine.head

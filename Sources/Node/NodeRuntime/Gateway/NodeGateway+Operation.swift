@@ -22,7 +22,8 @@ extension NodeGateway {
         var status = OperationStatus()
         status.uptimeMilliseconds = log.startedAt.map { now.uptime - min($0, now.uptime) } ?? 0
         status.agreement = log.agreement.map { state in
-            let silence = state.ownIndex == nil ? nil : log.silence ?? state.recovery
+            let silence =
+                state.ownIndex == nil ? log.replacedVoteKey : log.silence ?? state.recovery
             return OperationStatus.Agreement(
                 epoch: state.epoch, view: state.view, leader: state.leader,
                 ownIndex: state.ownIndex, isBusy: state.isBusy,

@@ -31,6 +31,8 @@ struct OperationLog: Sendable {
     /// The newest first.
     private(set) var lostViews: [OperationStatus.LostView] = []
     private(set) var silence: Silence?
+    /// The node's TLS key; nil without peers.
+    var ownKey: PublicKey?
     /// Of the last proposal.
     var clockOffsetMilliseconds: Int64?
     var clocks = ClockLags()
@@ -48,6 +50,17 @@ struct OperationLog: Sendable {
     struct Silence: Sendable {
         let reason: String
         let advice: String
+    }
+
+    /// Set if the node has a seat's TLS key but not its vote key, as after the restore of a backup
+    /// from before a rotation. Its peers take it for that authority.
+    var replacedVoteKey: Silence? {
+        guard let agreement, agreement.ownIndex == nil,
+            let seat = agreement.members.first(where: { $0.key == ownKey })
+        else { return nil }
+        return Silence(
+            reason: "the seat of \(seat.name) has another vote key than this node",
+            advice: "Install its present key: read 'drec help authority-keys'.")
     }
 
     mutating func signsNothing(_ reason: String, advice: String) {

@@ -103,7 +103,7 @@ package struct NodeReport: Sendable {
     private var part: String? {
         guard let operation, let agreement = operation.agreement else { return nil }
         guard let place = agreement.own else {
-            return "an observer: it follows and does not vote"
+            return silence == nil ? "an observer: it follows and does not vote" : "does not vote"
         }
         let all = operation.authorities
         let name = all.indices.contains(place) ? all[place].name : "authority \(place)"
