@@ -26,9 +26,12 @@ package enum PortalRoutes {
             jobs: services.jobs, connections: services.connections, scheduler: services.scheduler
         ).add(to: router)
         TradeRoutes(claims: services.claims).add(to: router)
-        router.get(.overview) { try await OverviewPage(visit: $0).page($0.form) }
-        router.postFiles(.overview) { try await OverviewPage(visit: $0).issue($1) }
-        router.get(.generationFile) { try await OverviewPage(visit: $0).generationFile($0.values) }
+        let overview: @Sendable (Visit) -> OverviewPage = {
+            OverviewPage(visit: $0, claims: services.claims)
+        }
+        router.get(.overview) { try await overview($0).page($0.form) }
+        router.postFiles(.overview) { try await overview($0).issue($1) }
+        router.get(.generationFile) { try await overview($0).generationFile($0.values) }
         router.get(.search) { try await SearchPage(visit: $0).page($0.values) }
         router.loggedIn(.get, .progress.route) { try await $1.progress($0) }
         router.get(.anyRoute) { _ in

@@ -43,6 +43,7 @@ struct HelpView {
             tr(
                 "Send open invitations again, restart your webhooks, and check your email settings."
             ),
+            tr("If you required two-factor login after the backup, require it again."),
             tr("Replace the secret of each inbox that has stopped."),
             tr(
                 """

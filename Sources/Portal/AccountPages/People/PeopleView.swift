@@ -52,8 +52,10 @@ struct PeopleView {
 
     private func expiry(_ holder: KeyHolder?) -> HTML {
         guard let holder, let expiry = holder.expiry else { return tr("Never") }
-        return holder.isExpired(at: model.now)
-            ? .cell(.status(tr("Expired"), .bad), detail: .date(expiry)) : .date(expiry)
+        guard holder.isExpired(at: model.now) else { return .date(expiry) }
+        // A restore ends invitations at second 1.
+        return .cell(
+            .status(tr("Expired"), .bad), detail: expiry.rawValue > 1 ? .date(expiry) : .empty)
     }
 
     private var delegates: HTML {

@@ -1,7 +1,7 @@
 import LedgerSchema
 import Localization
 import Markup
-import PortalCore
+package import PortalCore
 
 /// The entries about sales, reports and recovery.
 extension Attention {
@@ -35,6 +35,14 @@ extension Attention {
         .warning, .waiting, Phrase("Somebody has reported a problem"),
         Phrase("Forward the report, or delete it."),
         Phrase("Cases"), to: .cases)
+
+    package static func outdatedReport(at path: PortalURL) -> Attention {
+        Attention(
+            .warning, .bad, Phrase("Renew the report"),
+            Phrase("It counts energy that is recalled or frozen."),
+            Phrase("Open the report"), to: path
+        ).asStep
+    }
 
     package static let unsentRequests: Attention = Attention(
         .tag, .waiting, Phrase("Some requests are not sent yet"),

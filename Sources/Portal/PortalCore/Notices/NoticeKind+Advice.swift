@@ -17,7 +17,11 @@ extension NoticeKind {
         case .accountApproved, .applicationAccepted:
             Phrase("Log in to see your next steps.")
         case .portalRestored, .loginLocked:
-            Phrase("Check your users and tokens, and repeat the changes that were lost.")
+            Phrase(
+                """
+                Check your users and tokens, and whether two-factor login is required. Repeat \
+                the changes that were lost.
+                """)
         case .tokenExpiring:
             Phrase("Create a new token, and give it to the program that uses this one.")
         case .webhookStopped, .mailRejected:

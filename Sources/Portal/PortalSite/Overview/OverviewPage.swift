@@ -22,6 +22,7 @@ struct OverviewPage: VisitorPage {
     private static let shortThread: Int = 20
 
     let visit: Visit
+    let claims: ClaimService
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         var model = try await accounts(form.values, at: context.clock.now)
@@ -234,7 +235,10 @@ struct OverviewPage: VisitorPage {
 
     private func energyReminders(for account: FleetAccount) async throws -> [Attention] {
         var reminders: [Attention] = []
-
+        if account.totals.held(.redeemedFrozen) > 0 {
+            reminders += try await ClaimsPage(visit: visit, service: claims).outdatedReports()
+                .map(Attention.outdatedReport)
+        }
         guard visitor.networkUsesRegistries else { return reminders }
         var query: MarketQuery = .init()
         query.sellers = [account.id]

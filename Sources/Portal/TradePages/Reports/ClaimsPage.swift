@@ -6,16 +6,21 @@ import Ledger
 import LedgerSchema
 import Localization
 import Markup
-import PortalAutomation
-import PortalCore
-import PortalKit
+package import PortalAutomation
+package import PortalCore
+package import PortalKit
 import Primitives
 import Workflows
 
 /// Handles claims, from the upload of consumption to the report.
-struct ClaimsPage: VisitorPage {
-    let visit: Visit
+package struct ClaimsPage: VisitorPage {
+    package let visit: Visit
     let service: ClaimService
+
+    package init(visit: Visit, service: ClaimService) {
+        self.visit = visit
+        self.service = service
+    }
 
     func list(_ form: FormState) async throws -> PortalAnswer {
         try require(.trading)
@@ -36,6 +41,12 @@ struct ClaimsPage: VisitorPage {
         guard visitor.roles.contains(.trading), !stored.isEmpty else { return [] }
         let all: [V1.Redemption] = try await client.all(.redemptions(account: visitor.account))
         return try stored.compactMap { try CheckedReport($0, among: all) }
+    }
+
+    /// The pages of the reports that count recalled or frozen energy.
+    package func outdatedReports() async throws -> [PortalURL] {
+        try await checkedReports().filter { $0.standing.recalled + $0.standing.void > 0 }
+            .map(\.claim.path)
     }
 
     func page(_ id: String, _ form: FormState) async throws -> PortalAnswer {
@@ -97,27 +108,24 @@ struct ClaimsPage: VisitorPage {
         return try await page(id, state)
     }
 
-    /// A warning if a recall or a suspension has hit energy of the report since it was made.
+    /// The warnings if recalls, corrections or suspensions have hit energy of the report since it
+    /// was made.
     private func warnings(about standing: TodaysStanding) -> [Phrase] {
-        guard standing.recalled == 0 else {
-            return [
-                Phrase(
-                    """
-                    This report is out of date: {amount} kWh of it are recalled. Plan it again to \
-                    redeem their replacements.
-                    """, ["amount": standing.recalled])
-            ]
-        }
-        guard standing.doubted > 0 else {
-            return standing.void + standing.questioned > 0 ? [standing.sentence] : []
-        }
-        return [
-            Phrase(
-                """
-                This report is out of date: a suspension puts {amount} kWh of it in doubt. Make it \
-                again to leave them out, or wait until the suspension is lifted.
-                """, ["amount": standing.doubted])
-        ]
+        let recalled = Phrase(
+            """
+            This report is out of date: {amount} kWh of it are recalled. Plan it again to \
+            redeem their replacements.
+            """, ["amount": standing.recalled])
+        let doubted = Phrase(
+            """
+            This report is out of date: a suspension puts {amount} kWh of it in doubt. Make it \
+            again to leave them out, or wait until the suspension is lifted.
+            """, ["amount": standing.doubted])
+        var warnings: [Phrase] = []
+        if standing.void + standing.questioned > 0 { warnings.append(standing.sentence) }
+        if standing.recalled > 0 { warnings.append(recalled) }
+        if standing.doubted > 0 { warnings.append(doubted) }
+        return warnings
     }
 
     /// A warning if the report has been restated, here or elsewhere.

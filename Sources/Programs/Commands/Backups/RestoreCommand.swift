@@ -104,7 +104,7 @@ struct RestoreCommand: AsyncParsableCommand {
     private func portalLosses(_ manifest: BackupManifest) -> [String] {
         guard manifest.hasPortal else { return [] }
         return [
-            "The portal will end all sessions and invitations, stop webhooks, "
+            "The portal will end all sessions and invitations, stop its own webhooks, "
                 + "and tell the administrators.",
             manifest.authorities > 1
                 ? "Passwords and inbox secrets that were replaced after the backup will not work."
