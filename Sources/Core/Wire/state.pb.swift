@@ -1359,11 +1359,22 @@ package nonisolated struct ProtoProposalValue: Sendable {
 
   package var comments: [ProtoProposalComment] = []
 
+  /// rules 10: the milder suspension that returns if this emergency lapses
+  package var replaced: ProtoSuspensionValue {
+    get {_replaced ?? ProtoSuspensionValue()}
+    set {_replaced = newValue}
+  }
+  /// Returns true if `replaced` has been explicitly set.
+  package var hasReplaced: Bool {self._replaced != nil}
+  /// Clears the value of `replaced`. Subsequent reads from it will return its default value.
+  package mutating func clearReplaced() {self._replaced = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
   fileprivate var _body: ProtoTransactionBody? = nil
+  fileprivate var _replaced: ProtoSuspensionValue? = nil
 }
 
 /// By the time at which an open proposal expires, and its log index.
@@ -3862,7 +3873,7 @@ nonisolated extension ProtoProposalComment: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ProposalValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposer\0\u{1}body\0\u{1}status\0\u{1}approvals\0\u{1}opens\0\u{1}expires\0\u{1}emergency\0\u{1}ended\0\u{1}comments\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposer\0\u{1}body\0\u{1}status\0\u{1}approvals\0\u{1}opens\0\u{1}expires\0\u{1}emergency\0\u{1}ended\0\u{1}comments\0\u{1}replaced\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3879,6 +3890,7 @@ nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 7: try { try decoder.decodeSingularBoolField(value: &self.emergency) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.ended) }()
       case 9: try { try decoder.decodeRepeatedMessageField(value: &self.comments) }()
+      case 10: try { try decoder.decodeSingularMessageField(value: &self._replaced) }()
       default: break
       }
     }
@@ -3916,6 +3928,9 @@ nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._
     if !self.comments.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.comments, fieldNumber: 9)
     }
+    try { if let v = self._replaced {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3929,6 +3944,7 @@ nonisolated extension ProtoProposalValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.emergency != rhs.emergency {return false}
     if lhs.ended != rhs.ended {return false}
     if lhs.comments != rhs.comments {return false}
+    if lhs._replaced != rhs._replaced {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

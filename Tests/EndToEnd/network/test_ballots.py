@@ -82,3 +82,4 @@ def test_a_suspension_names_its_author_and_a_removed_member_gets_no_document():
     assert "Confidential" in first.sign(show).stdout
     network.catch_up(west.authority)
     assert "Confidential" not in west.authority.drec(show + first.signs, None).stdout
+    assert "D1" in first.sign(f"account suspend {west.account}").stderr

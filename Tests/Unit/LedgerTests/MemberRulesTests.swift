@@ -92,6 +92,32 @@ struct MemberRulesTests {
         #expect(try ledger.status(of: 1) == .active)
     }
 
+    @Test("A grave reason replaces a mild one at once, until it lapses", arguments: [false, true])
+    func graverReason(isAccount: Bool) throws {
+        var ledger = try LedgerHarness.consortium(rules: 10)
+        let subject: OversightSubject = isAccount ? .account(AccountID(5)) : .device(DeviceID(1))
+        func suspension(_ reason: ProtoSuspensionReason) -> ProtoTransactionBody.OneOf_Action {
+            var action = ProtoSuspendAccount()
+            action.account = 5
+            action.reason = reason
+            return isAccount ? .suspendAccount(action) : Sample.suspend(device: 1, reason)
+        }
+        let first = try ledger.perform(suspension(.other), by: members[0])
+        if isAccount { try ledger.vote(first, by: 3, 4) }
+        let mild = try #require(try ledger.state.suspension(of: subject))
+        let emergency = try ledger.perform(suspension(.falseData), by: members[1])
+        #expect(try ledger.state.suspension(of: subject)?.reason == .falseData)
+
+        var confirmed = ledger
+        try confirmed.vote(emergency, by: 3, 4)
+        try confirmed.wait(week + 1)
+        #expect(try confirmed.state.suspension(of: subject)?.reason == .falseData)
+        try ledger.wait(week + 1)
+        #expect(try ledger.state.suspension(of: subject) == mild)
+        #expect(try ledger.status(of: 5) == (isAccount ? .suspended : .active))
+        try ledger.expect(.suspendedRecently, suspension(.falseData), by: members[1])
+    }
+
     @Test("An owner and its devices share one week and one pause", arguments: rules)
     func oneClock(rules: UInt64) throws {
         var ledger = try LedgerHarness.consortium(rules: rules)

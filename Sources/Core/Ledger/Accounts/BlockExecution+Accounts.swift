@@ -156,7 +156,10 @@ extension BlockExecution {
         try requireSharedQuorum(in: presentAuthorities(), without: subject, "account")
         if action.reason != .unspecified { try requireRules(8, "reason") }
         try checkReason(action.reason)
-        try setStatus(.suspended, of: subject)
+        let old: ProtoSuspensionValue? = try state.suspension(of: .account(subject))
+        let changesReason: Bool =
+            hasRules10 && old != nil && ![.unspecified, old?.reason].contains(action.reason)
+        if !changesReason { try setStatus(.suspended, of: subject) }
         guard hasRules8 else { return }
         // Released clients cannot send a reason, and must keep working.
         let reason: ProtoSuspensionReason = action.reason == .unspecified ? .other : action.reason

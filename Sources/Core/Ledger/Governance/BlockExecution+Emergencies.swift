@@ -10,12 +10,30 @@ extension BlockExecution {
             switch action {
             case .suspendAccount(let action):
                 try state.account(AccountID(action.account))?.kind.mayHoldSeats == false
+                    && isNewOrGraver(action.reason, for: .account(AccountID(action.account)))
             case .suspendDevice(let action):
                 try action.reason != .unspecified
-                    && state.suspension(of: .device(DeviceID(action.device))) == nil
+                    && isNewOrGraver(action.reason, for: .device(DeviceID(action.device)))
             default: false
             }
         return isEmergency ? action.suspensionSubject : nil
+    }
+
+    /// Otherwise a friendly sponsor's mild suspension would keep false D-RECs for sale. Another
+    /// emergency is not replaced, since it would not lapse then.
+    private func isNewOrGraver(_ reason: ProtoSuspensionReason, for subject: OversightSubject)
+        throws -> Bool
+    {
+        guard let old = try state.suspension(of: subject) else { return true }
+        return hasRules10 && reason.doubtsEnergy && !old.reason.doubtsEnergy && old.lapses == 0
+    }
+
+    /// Ends an emergency suspension that no quorum has confirmed.
+    mutating func undo(_ emergency: ProtoProposalValue, of subject: OversightSubject) throws {
+        guard emergency.hasReplaced else { return try lift(subject) }
+        try setSuspension(
+            emergency.replaced.reason, of: subject, owner: owner(of: subject), by: Decision.actor)
+        set(emergency.replaced, for: .suspension(subject))
     }
 
     func requireNoPause(of subject: OversightSubject, by id: AccountID) throws {

@@ -26,6 +26,7 @@ extension BlockExecution {
         if let subject = try emergencySubject(of: action) {
             try requireNoPause(of: subject, by: id)
             proposal.expires = try emergencyEnd(of: subject, by: id)
+            if let milder = try state.suspension(of: subject) { proposal.replaced = milder }
             try run(proposal, .emergency)
             proposal.emergency = true
         } else {
@@ -103,7 +104,7 @@ extension BlockExecution {
         {
             suspension.lapses = 0
             set(suspension, for: .suspension(subject))
-            if status != .carriedOut { try lift(subject) }
+            if status != .carriedOut { try undo(proposal, of: subject) }
         }
         proposal.status = status
         proposal.ended = context.time.rawValue

@@ -44,7 +44,9 @@ package struct Ballot: Sendable {
                     change.approvals.contains($0.account) && accounts[$0.account]?.status == .active
                 }
             }
-            for member in ballots[index].subjects where ballots[index].voters.contains(member) {
+            // A removed member's suspensions stay too.
+            for member in ballots[index].subjects where accounts[member]?.kind.mayHoldSeats == true
+            {
                 if suspended[member] == nil {
                     suspended[member] = try await client.devices(suspendedBy: member)
                 }
