@@ -68,6 +68,13 @@ package struct ClaimForm {
         }
         try claim.save()
         if claim.record.step == .plan { unlink(claim.folder.prefix + ClaimPlan.fileName) }
+        if uploads["consumption"] != nil {
+            unlink(claim.folder.prefix + ClaimFolder.addedToName)
+            if claim.record.addsSites == true, let bytes = try claim.folder.bytes(ReportFiles.claim)
+            {
+                try claim.folder.write(bytes, as: ClaimFolder.addedToName)
+            }
+        }
         for (name, files) in uploads where name != "policyFile" {
             for (index, bytes) in files.enumerated() {
                 try claim.folder.write(bytes, as: "\(name)-\(index)")

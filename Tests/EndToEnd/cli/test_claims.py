@@ -2,6 +2,7 @@
 
 import datetime
 import hashlib
+import itertools
 import json
 import pathlib
 import sys
@@ -197,6 +198,42 @@ class ClaimTests(ClaimNetwork):
         self.drec(*self.redeeming)
         self.assertEqual(sites(morning + evening, "--add"), everything)
         self.assertHas(plan(morning), droppedSites=["Site", "Site 2", "Site 3"])
+
+    def test_an_added_file_keeps_its_sites_factor_and_the_rest_of_a_crossed_row(self):
+        def site():
+            [found] = json.loads(pathlib.Path(self.directory, "claim.json").read_text())["sites"]
+            return found["average"], [run["wattHours"] for run in found["runs"]]
+
+        self.school()
+        with_factor = COLUMNS + ",average_g_per_kwh"
+        self.plan("Shop,KEN,2026-06-01T00:00:00Z,2026-06-01T15:00:00Z,1500,700\n", columns=with_factor)
+        evening = "Shop,KEN,2026-06-01T13:00:00Z,2026-06-02T00:00:00Z,5000"
+        self.refused(*self.planning(evening + ",200\n", "--add", columns=with_factor), says="Shop")
+        self.plan(evening + "\n", "--add")
+        self.assertEqual(site(), (700_000, [[1300], [5000]]))
+
+    def test_a_file_that_was_planned_alone_can_still_be_added(self):
+        def plan(energy, *options):
+            self.plan(f"{WHOLE_DAY},{energy}\n", *options, columns=COLUMNS.removeprefix("site,country,"))
+            claim = json.loads(pathlib.Path(self.directory, "claim.json").read_text())
+            return [(site["country"], site["runs"][0]["wattHours"]) for site in claim["sites"]]
+
+        self.school()
+        plan(4000, "--country", "KEN")
+        self.drec(*self.redeeming)
+        for country in "KEN", "DEU":
+            self.assertEqual(plan(2000, "--country", country), [(country, [2000])])
+            self.assertEqual(plan(2000, "--country", country, "--add"), [("KEN", [4000]), (country, [2000])])
+
+    def test_the_period_follows_the_zone_that_the_rows_state(self):
+        self.school()
+        start = datetime.datetime(2026, 5, 31, 6)
+        times = [(start + datetime.timedelta(hours=hour)).isoformat() for hour in range(53)]
+        for column, row in (",timezone", "{},{},1000,Pacific/Auckland"), ("", "{}+12:00,{}+12:00,1000"):
+            rows = "".join("Shop,NZL," + row.format(*pair) + "\n" for pair in itertools.pairwise(times))
+            self.plan(rows, columns=COLUMNS + column)
+            [site] = json.loads(pathlib.Path(self.directory, "claim.json").read_text())["sites"]
+            self.assertEqual(site["start"], datetime.datetime.fromisoformat("2026-06-01T00:00+12:00").timestamp())
 
     def test_the_piece_that_new_year_cuts_from_a_long_reading_counts_for_no_month(self):
         self.plant("quarterly")

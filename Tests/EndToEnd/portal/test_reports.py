@@ -191,3 +191,24 @@ def test_a_token_redeems_once_restates_and_rebuilds_a_lost_claim(site):
     assert "This report is out of date" in program.user.ask("GET", f"/my/reports/{first['id']}")[2]
     assert "D1" in program.call("claim-report", claim=first["id"])[1]["reportWarnings"][0]
     assert "This report is out of date" not in program.user.ask("GET", f"/my/reports/{first['id']}")[2]
+
+
+def test_a_second_file_without_names_is_added_once_however_often_it_is_planned(site):
+    program = Program(site, site.signer, "acme")
+
+    def plan(**fields):
+        found = program.call("claim-plan", **fields)[1]
+        return found, found["plan"]["forecast"]["total"]["consumed"] // 1_000
+
+    def upload(energy, **more):
+        table = f"start,end,kWh\n2025-06-01,2025-08-01,{energy}\n"
+        return plan(beneficiary="Acme", country="KEN", consumption=table, **PERIOD, **more)
+
+    first, _ = upload(900)
+    program.call("claim-redeem", claim=first["id"], fingerprint=first["plan"]["fingerprint"])
+    second, consumed = upload(50)
+    assert (second["plan"]["droppedSites"], consumed) == (["Site"], 50)
+    for country in "KEN", "UGA", "KEN":
+        assert plan(claim=first["id"], add="yes", country=country)[1] == 950
+    assert upload(7, add="yes")[1] == 957
+    assert plan(claim=first["id"], country="UGA")[1] == 957

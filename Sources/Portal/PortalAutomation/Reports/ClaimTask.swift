@@ -32,6 +32,7 @@ package struct ClaimTask: ChildTask {
         let record: StoredClaim.Record = claim.record
         var steps: ClaimSteps = ClaimSteps(folder, claim.account, client)
         steps.standardFactors = try factors.map { try FactorTable(TableFile(path: $0)) }
+        steps.draftName = ClaimFolder.addedToName
         try takeUploads()
         guard record.step != .plan else {
             let notes: [Phrase] = try await steps.define(

@@ -48,12 +48,12 @@ package struct ClaimRequest: Codable, Sendable {
     ///
     /// - Parameters:
     ///   - zone: of the period's days; nil takes each site's from its rows.
-    ///   - earlier: sites that stay in the claim, as ``SiteList`` joins them.
-    func claim(on file: ConsumptionFile, in zone: Zone?, keeping earlier: [ConsumptionSite]) throws
-        -> (
-            claim: EnergyClaim, notes: [Phrase]
-        )
-    {
+    ///   - draft: the sites of an unredeemed plan that stay in the claim.
+    ///   - earlier: those of redeemed claims. ``SiteList`` joins them all.
+    func claim(
+        on file: ConsumptionFile, in zone: Zone?, keeping draft: [ConsumptionSite],
+        and earlier: [ConsumptionSite]
+    ) throws -> (claim: EnergyClaim, notes: [Phrase]) {
         var outside: Int = 0
         let sites: [ConsumptionSite] = try file.sites.map { source in
             let rows: [ConsumptionSite.Row] = source.rows.map {
@@ -61,7 +61,8 @@ package struct ClaimRequest: Codable, Sendable {
                     Int($0.start.rawValue)..<Int($0.end.rawValue), wattHours: Int($0.wattHours),
                     other: Int($0.otherWattHours))
             }
-            let local: Range<Int> = try localPeriod(of: rows, in: zone)
+            let local: Range<Int> = try localPeriod(
+                of: rows, in: source.zone ?? zone, midnights: source.midnights)
             var site: ConsumptionSite = ConsumptionSite(
                 name: source.name, country: "\(source.country)", period: local,
                 rows: rows)
@@ -80,8 +81,11 @@ package struct ClaimRequest: Codable, Sendable {
                     "The file has no consumption in this period. It starts on {day}.",
                     ["day": CivilDay(first)]))
         }
-        var all: SiteList = .init(earlier)
-        for site in sites { all.add(site) }
+        // A draft of this very file must not hide the earlier site whose name it took.
+        let own: [String: [ConsumptionSite]] = .init(grouping: sites, by: \.identity)
+        let others: [ConsumptionSite] = draft.filter { own[$0.identity]?.first?.rows != $0.rows }
+        var all: SiteList = try .init(others + earlier)
+        for site in sites { try all.add(site) }
         let claim: EnergyClaim = EnergyClaim(
             beneficiary: beneficiary, period: period, policy: policy, sites: all.sites)
         if let site = claim.siteWithOtherHours {
@@ -130,7 +134,9 @@ package struct ClaimRequest: Codable, Sendable {
         return shifts.allSatisfy { $0 == 0 } ? nil : shifts
     }
 
-    private func localPeriod(of rows: [ConsumptionSite.Row], in zone: Zone?) throws -> Range<Int> {
+    private func localPeriod(of rows: [ConsumptionSite.Row], in zone: Zone?, midnights: Set<Int>)
+        throws -> Range<Int>
+    {
         /// The offset of the clock that shows midnight at this time.
         func offset(_ time: Int) -> Int {
             13 * Seconds.hour - (time + 13 * Seconds.hour) % Seconds.day
@@ -144,6 +150,13 @@ package struct ClaimRequest: Codable, Sendable {
         var (start, end): (Int, Int) = (period.lowerBound, period.upperBound)
         if let zone {
             (start, end) = (try midnight(start, zone), try midnight(end, zone))
+        } else if !midnights.contains(first), midnights.contains(where: { offset($0) != 0 }) {
+            // The rows state their offsets, but the first one starts in the middle of a day.
+            func local(_ day: Int) -> Int {
+                day - offset(midnights.min { abs($0 - day) < abs($1 - day) } ?? day)
+            }
+            start = local(start)
+            end = period.count < 365 * Seconds.day ? local(end) : start + period.count
         } else if abs(offset(first) - offset(last)) <= Seconds.hour
             || (1...Seconds.zone).contains(start - first)
         {

@@ -21,12 +21,18 @@ extension ClaimSteps {
         let earlier: [ClaimFile] = try folder.keptClaims().filter {
             request.isSubject(of: $0.claim)
         }
-        var latest: [ClaimFile] = earlier.unreplaced
-        if let previous, !earlier.contains(where: { $0.id == previous.id }) {
-            latest.insert(previous, at: 0)
+        func isDraft(_ file: ClaimFile) -> Bool {
+            request.isSubject(of: file.claim) && !earlier.contains { $0.id == file.id }
+        }
+        let latest: [ClaimFile] = [previous].compactMap(\.self).filter(isDraft) + earlier.unreplaced
+        var draft: [ConsumptionSite] = []
+        if adding, let bytes = try folder.bytes(draftName) {
+            let file: ClaimFile = try .init(parsing: bytes, name: draftName)
+            if isDraft(file) { draft = file.claim.sites }
         }
         let (made, notes) = try request.claim(
-            on: consumption, in: zone, keeping: adding ? latest.flatMap(\.claim.sites) : [])
+            on: consumption, in: zone, keeping: draft,
+            and: adding ? earlier.unreplaced.flatMap(\.claim.sites) : [])
         _ = try await client.get(.account(account))
         var claim: EnergyClaim = made
         for file in latest where earlier.allSatisfy({ file.includes(claim: $0.id) }) {

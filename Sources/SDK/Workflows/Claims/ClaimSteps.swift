@@ -15,6 +15,8 @@ package struct ClaimSteps: Sendable {
     let client: NodeClient
     /// The operator's emission factors.
     package var standardFactors: FactorTable?
+    /// The folder's file with the unredeemed claim to which a file is added.
+    package var draftName: String = ReportFiles.claim
 
     package init(_ folder: ClaimFolder, _ account: AccountID, _ client: NodeClient) {
         (self.folder, self.account, self.client) = (folder, account, client)

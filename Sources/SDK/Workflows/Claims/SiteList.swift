@@ -1,4 +1,5 @@
 import Claims
+import Client
 import Intake
 import Localization
 
@@ -10,23 +11,25 @@ struct SiteList {
     private var indices: [String: Int] = [:]
     private var renamed: [Phrase] = []
     private var changed: [PhraseValue] = []
+    private var replacedWattHours: Int = 0
 
-    init(_ earlier: [ConsumptionSite]) {
+    /// - Parameter earlier: of several versions of a site, the first counts.
+    init(_ earlier: [ConsumptionSite]) throws {
         for site in earlier {
             if let index = indices[site.identity], sites[index].country == site.country { continue }
-            append(site)
+            try add(site)
         }
     }
 
     var notes: [Phrase] {
         guard !changed.isEmpty else { return renamed }
         let replacement = Phrase(
-            "This file replaces earlier consumption of the same time at {sites}.",
-            ["sites": PhraseValue.abridged(changed)])
+            "This file replaces {amount} kWh of earlier consumption at {sites}.",
+            ["amount": replacedWattHours.asKilowattHours, "sites": PhraseValue.abridged(changed)])
         return renamed + [replacement]
     }
 
-    mutating func add(_ site: ConsumptionSite) {
+    mutating func add(_ site: ConsumptionSite) throws {
         var number: Int = 1
         var named: ConsumptionSite = site
         while let index = indices[named.identity], !isSamePlace(sites[index], site) {
@@ -45,12 +48,27 @@ struct SiteList {
             return
         }
         let old: ConsumptionSite = sites[index]
-        if !site.agrees(with: old) { changed.append(.user(old.name)) }
         let span: Range<Int> = site.span
-        let kept: [ConsumptionSite.Row] = old.rows.filter { !$0.time.overlaps(span) }
-        sites[index] = named.with(
+        let kept: [ConsumptionSite.Row] =
+            old.rows(within: site.start..<max(site.start, span.lowerBound))
+            + old.rows(within: max(site.start, span.upperBound)..<site.end)
+        var joined: ConsumptionSite = named.with(
             name: named.name,
             rows: (kept + site.rows).sorted { $0.time.lowerBound < $1.time.lowerBound })
+        for factor in [\ConsumptionSite.average, \.residual] {
+            guard let earlier = old[keyPath: factor] else { continue }
+            if joined[keyPath: factor] == nil { joined[keyPath: factor] = earlier }
+            guard !kept.isEmpty, joined[keyPath: factor] != earlier else { continue }
+            throw ClientFailure.refused(
+                Phrase(
+                    "{site} has another emission factor in the earlier file. Give it only one.",
+                    ["site": PhraseValue.user(old.name)]))
+        }
+        if !joined.includes(old) {
+            changed.append(.user(old.name))
+            replacedWattHours += old.rows.wattHours - kept.wattHours
+        }
+        sites[index] = joined
     }
 
     /// Companies use one name in several countries, and files without names all have the same.
@@ -72,7 +90,7 @@ extension ConsumptionSite {
     var isUnnamed: Bool { name == ConsumptionFile.unnamedSite }
 
     func includes(_ other: ConsumptionSite) -> Bool {
-        agrees(with: other) && other.span.clamped(to: span) == other.span
+        agrees(with: other) && (other.span.isEmpty || other.span.clamped(to: span) == other.span)
     }
 
     /// Whether it has all of another's rows within its own time.
@@ -89,6 +107,11 @@ extension ConsumptionSite {
         return (rows.first?.time.lowerBound ?? 0)..<(rows.last?.time.upperBound ?? 0)
     }
 
+    /// A row that crosses an end is shared by time.
+    fileprivate func rows(within period: Range<Int>) -> [Row] {
+        ConsumptionSite(name: name, country: country, period: period, rows: rows).rows
+    }
+
     fileprivate func with(name: String, rows: [Row]) -> ConsumptionSite {
         var site: ConsumptionSite = .init(
             name: name, country: country, period: start..<end, rows: rows)
@@ -97,4 +120,8 @@ extension ConsumptionSite {
         site.monthShifts = monthShifts
         return site
     }
+}
+
+extension [ConsumptionSite.Row] {
+    fileprivate var wattHours: Int { reduce(0) { $0 + $1.wattHours } }
 }
