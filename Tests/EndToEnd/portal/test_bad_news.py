@@ -30,17 +30,22 @@ class TodaysStanding(PortalWalk):
         return page.get_attribute("#today > div", "data-standing")
 
 
-class CancellationTests(TodaysStanding):
-    def test_a_proof_of_cancelled_numbers_is_out_of_date(self):
+class AttestedTests(TodaysStanding):
+    def test_a_proof_is_out_of_date_once_its_numbers_are_cancelled_or_its_energy_is_replaced(self):
         _, owner = self.register("developer")
         project, people = self.attested_project(owner)
-        month = self.write("month.csv", f"device,start,end,wh\nROOF,{START},{NEXT},2000000\n")
-        evidence = str(self.rows("readings", "submit", month, *owner)["held"][0]["entry"])
-        for kind in "auditor", "metering-operator":
-            self.drec("attestation", "attest", evidence, "--file", month, *people[kind][1])
-        self.drec("attestation", "issue", evidence, *owner)
+
+        def issue(start, end, energy, *options):
+            file = self.write("month.csv", f"device,start,end,wh\nROOF,{start},{end},{energy}\n")
+            evidence = str(self.rows("readings", "submit", file, *options, *owner)["held"][0]["entry"])
+            for kind in "auditor", "metering-operator":
+                self.drec("attestation", "attest", evidence, "--file", file, *people[kind][1])
+            self.drec("attestation", "issue", evidence, *owner)
+            return evidence
+
+        first = issue(START, NEXT, 2_000_000)
         eacs = f"EAC{project}-{START.year}-1..2"
-        decision = (eacs, "--document", month, *people["registry"][1])
+        decision = (eacs, "--document", self.write("letter.txt", "Decided"), *people["registry"][1])
         _, (_, page) = self.small_and_large()
 
         def record(number):
@@ -58,8 +63,16 @@ class CancellationTests(TodaysStanding):
         assert_cancelled(old, 0)
         self.drec("registry", "cancel", *decision)
         assert_cancelled(old, 1_100)
-        assert_cancelled(record("701"), 0)
+        new = record("701")
+        assert_cancelled(new, 0)
         assert_cancelled(old, 1_100)
+
+        issue(START, NEXT, 1_300_000, "--corrects", first)
+        issue(NEXT, NEXT + datetime.timedelta(20), 900_000)
+        self.assertHas(self.today(new), standing="outOfDate", replacedSinceKilowattHours=700, faultyKilowattHours=0)
+        self.assertEqual(self.shown_today(page, new), "outOfDate")
+        fresh = self.network.get(f"/v1/drecs/DREC{project}-{START.year}-1..2000/proof")[1]
+        assert_cancelled(self.write("fresh.json", fresh.decode()), 0)
 
 
 class BadNewsTests(TodaysStanding):

@@ -62,7 +62,13 @@ extension ChainAccess {
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
     package func lots(holding range: DRECRange, at time: Timestamp) throws -> [LotRecord]? {
-        try lots(holding: range).map { try StandingReader(self, at: time).assessed($0) }
+        let reader: StandingReader = .init(self, at: time)
+        guard var found = try lots(holding: range).map(reader.assessed) else { return nil }
+        for index in found.indices where found[index].status != .redeemed {
+            guard let part = found[index].range.intersection(range) else { continue }
+            found[index].findings += try reader.replacedEnergy(in: part)
+        }
+        return found
     }
 
     /// The lots that hold a range, or nil where a part of it was never minted.

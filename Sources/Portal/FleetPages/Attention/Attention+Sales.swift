@@ -36,10 +36,12 @@ extension Attention {
         Phrase("Forward the report, or delete it."),
         Phrase("Cases"), to: .cases)
 
-    package static func outdatedReport(at path: PortalURL) -> Attention {
+    package static func outdatedReport(for beneficiary: String, at path: PortalURL) -> Attention {
         Attention(
             .warning, .bad, Phrase("Renew the report"),
-            Phrase("It counts energy that is recalled or frozen."),
+            Phrase(
+                "The report for {name} counts energy that is recalled or frozen.",
+                ["name": PhraseValue.user(beneficiary)]),
             Phrase("Open the report"), to: path
         ).asStep
     }

@@ -48,6 +48,8 @@ extension TodaysStanding {
                 faults.filter(\.isRecalled) + faults.filter { !$0.isRecalled }
             leftOut = ordered.map(\.range).first(kilowattHours: amount).merged
         }
-        self.init(report, redemptions, leftOut: leftOut)
+        self.init(
+            report, redemptions, leftOut: leftOut,
+            replaced: try folder.load(ClaimFolder.replacedName) ?? [])
     }
 }

@@ -30,7 +30,7 @@ package struct ClaimsPage: VisitorPage {
                 claims: try service.all(of: visitor.account), name: visitor.accountName,
                 hasFactors: service.hasFactors, form: form, now: context.clock.now,
                 outdated: try await Set(
-                    checkedReports().filter { $0.standing.faulty > 0 }.map(\.claim.id))
+                    checkedReports().filter(\.standing.needsRenewal).map(\.claim.id))
             ).page)
     }
 
@@ -43,10 +43,10 @@ package struct ClaimsPage: VisitorPage {
         return try stored.compactMap { try CheckedReport($0, among: all) }
     }
 
-    /// The pages of the reports that count recalled or frozen energy.
-    package func outdatedReports() async throws -> [PortalURL] {
+    /// The reports that count recalled or frozen energy.
+    package func outdatedReports() async throws -> [(beneficiary: String, path: PortalURL)] {
         try await checkedReports().filter { $0.standing.recalled + $0.standing.void > 0 }
-            .map(\.claim.path)
+            .map { ($0.claim.record.request.beneficiary, $0.claim.path.with("show", "report")) }
     }
 
     func page(_ id: String, _ form: FormState) async throws -> PortalAnswer {
@@ -65,7 +65,7 @@ package struct ClaimsPage: VisitorPage {
                 + claim.folder.reportWarnings()
             return .page(
                 ClaimReportView(
-                    report: report, warnings: warnings, isOutdated: standing.faulty > 0,
+                    report: report, warnings: warnings, isOutdated: standing.needsRenewal,
                     inspections: try await ReportInspections(redeemed, client), forms: forms,
                     irecs: try await IRECNumbers(report, redeemed, client).runs
                 ).page)
@@ -122,7 +122,9 @@ package struct ClaimsPage: VisitorPage {
             again to leave them out, or wait until the suspension is lifted.
             """, ["amount": standing.doubted])
         var warnings: [Phrase] = []
-        if standing.void + standing.questioned > 0 { warnings.append(standing.sentence) }
+        if standing.void + standing.questioned + standing.replaced > 0 {
+            warnings.append(standing.sentence)
+        }
         if standing.recalled > 0 { warnings.append(recalled) }
         if standing.doubted > 0 { warnings.append(doubted) }
         return warnings

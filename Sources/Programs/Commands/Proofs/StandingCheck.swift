@@ -37,7 +37,10 @@ struct StandingCheck {
         recalls = try await client.recalls(of: parts).map(\.entry)
     }
 
-    init(_ report: ClaimReport, leftOut: [DRECRange], at url: String?, genesis: [UInt8])
+    init(
+        _ report: ClaimReport, leftOut: [DRECRange], replaced: [DRECRange], at url: String?,
+        genesis: [UInt8]
+    )
         async throws
     {
         guard let client = try await Self.client(url, genesis, reaching: report.lastBlock) else {
@@ -47,7 +50,7 @@ struct StandingCheck {
         for one in report.redemptions {
             redemptions.append(try await client.get(.redemption(LogIndex(one.entry))))
         }
-        standing = TodaysStanding(report, redemptions, leftOut: leftOut)
+        standing = TodaysStanding(report, redemptions, leftOut: leftOut, replaced: replaced)
         guard standing?.verdict != .valid else { return }
         recalls = try await client.recalls(of: redemptions.flatMap(\.parts)).map(\.entry)
     }
@@ -94,6 +97,7 @@ struct StandingCheck {
             "writtenOffSinceKilowattHours": .unsigned(standing.writtenOff),
             "transferredSinceKilowattHours": .unsigned(standing.transferred),
             "cancelledSinceKilowattHours": .unsigned(standing.cancelled),
+            "replacedSinceKilowattHours": .unsigned(standing.replaced),
             "restated": .boolean(standing.isRestated),
             "recalls": .array(recalls.map { .unsigned($0.rawValue) }),
         ]

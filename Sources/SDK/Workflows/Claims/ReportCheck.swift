@@ -6,10 +6,11 @@ package import Verifier
 
 /// Verifies a report's ZIP file offline.
 package enum ReportCheck {
-    /// - Parameter leftOut: gets the D-RECs that the report does not count.
+    /// - Parameter shown: gets the D-RECs that the report does not count, and those whose energy was
+    ///   already replaced.
     package static func verify(
         _ path: String, genesis: [UInt8], demands: ProofCheck.Demands,
-        leftOut: ([DRECRange]) -> Void = { _ in }
+        shown: (_ leftOut: [DRECRange], _ replaced: [DRECRange]) -> Void = { _, _ in }
     )
         -> Result<ClaimReport, ClaimFailure>
     {
@@ -29,7 +30,7 @@ package enum ReportCheck {
                     changed.insert(name)
                 }
             }
-            leftOut(audit.leftOut.merged)
+            shown(audit.leftOut.merged, audit.replaced.merged)
             let wrong: String? = ReportFiles.computed.first {
                 changed.contains($0) || lengths[$0, default: 0] != outputs.byteCount(of: $0)
             }

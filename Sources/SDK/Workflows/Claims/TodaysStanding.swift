@@ -23,6 +23,8 @@ package struct TodaysStanding: Sendable {
     package let doubted: UInt64
     /// Named by a recall that no second reviewer has confirmed.
     package let questioned: UInt64
+    /// Corrected away since the file was made, and filled with other energy.
+    package let replaced: UInt64
     /// These four count what happened after a proof was made.
     package private(set) var redeemed: UInt64 = 0
     package private(set) var writtenOff: UInt64 = 0
@@ -34,8 +36,10 @@ package struct TodaysStanding: Sendable {
     /// Whether some energy is recalled, frozen or withdrawn, and the file does not show that.
     private var hasNewFault: Bool
 
-    /// - Parameter leftOut: the D-RECs that the file does not count, merged.
-    private init(_ parts: [Standing.Part], leftOut: [DRECRange]) {
+    /// - Parameters:
+    ///   - leftOut: the D-RECs that the file does not count, merged.
+    ///   - known: those whose energy it shows as replaced, merged.
+    private init(_ parts: [Standing.Part], leftOut: [DRECRange], replaced known: [DRECRange]) {
         func counted(where test: (Standing.Part) -> Bool) -> UInt64 {
             parts.filter(test).map(\.range).merged.subtracting(leftOut).kilowattHours
         }
@@ -44,6 +48,9 @@ package struct TodaysStanding: Sendable {
         void = counted(where: \.isVoid)
         doubted = counted { $0.verdict == .doubted && !$0.isRecalled }
         questioned = counted { !$0.verdict.isFault && $0.notes.contains(.recallProposed) }
+        replaced =
+            parts.filter(\.isRefilled).map(\.range).merged.subtracting(leftOut).subtracting(known)
+            .kilowattHours
         hasNewFault = recalled + void > 0
     }
 
@@ -52,8 +59,8 @@ package struct TodaysStanding: Sendable {
         _ statement: ProofStatement, _ parts: [Standing.Part],
         lots: [(part: DRECRange, lot: V1.HeldLot)], certificates: [V1.Certificate]
     ) {
-        self.init(parts, leftOut: [])
         let shown: [Standing.Part] = statement.standing.flatMap(\.parts)
+        self.init(parts, leftOut: [], replaced: shown.filter(\.isRefilled).map(\.range).merged)
         func added(where test: (Standing.Part) -> Bool) -> UInt64 {
             let known: [DRECRange] = shown.filter(test).map(\.range).merged
             return parts.filter(test).map(\.range).merged.subtracting(known).kilowattHours
@@ -75,8 +82,11 @@ package struct TodaysStanding: Sendable {
         }
     }
 
-    package init(_ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange]) {
-        self.init(redemptions.flatMap(\.parts), leftOut: leftOut)
+    package init(
+        _ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange],
+        replaced: [DRECRange]
+    ) {
+        self.init(redemptions.flatMap(\.parts), leftOut: leftOut, replaced: replaced)
         isRestated = redemptions.compactMap(\.restatements).joined().contains {
             $0.claim.hex == report.claim
         }
@@ -84,8 +94,13 @@ package struct TodaysStanding: Sendable {
 
     package var faulty: UInt64 { recalled + void + doubted }
 
+    /// Whether a new report would count other energy.
+    package var needsRenewal: Bool { faulty + replaced > 0 }
+
     package var verdict: Verdict {
-        if isRestated || hasNewFault || redeemed + writtenOff + transferred + cancelled > 0 {
+        if isRestated || hasNewFault
+            || redeemed + writtenOff + transferred + cancelled + replaced > 0
+        {
             return .outOfDate
         }
         if recalled + void > 0 { return .faulty }
@@ -133,6 +148,7 @@ package struct TodaysStanding: Sendable {
             (recalled, Phrase("{amount} kWh recalled", ["amount": recalled])),
             (void, Phrase("{amount} kWh frozen or withdrawn", ["amount": void])),
             (inDoubt, Phrase("{amount} kWh doubted", ["amount": inDoubt])),
+            (replaced, Phrase("{amount} kWh replaced by other energy", ["amount": replaced])),
             (redeemed, Phrase("{amount} kWh since redeemed", ["amount": redeemed])),
             (writtenOff, Phrase("{amount} kWh since written off", ["amount": writtenOff])),
             (transferred, Phrase("{amount} kWh since transferred", ["amount": transferred])),
@@ -143,6 +159,7 @@ package struct TodaysStanding: Sendable {
 }
 
 extension Standing.Part {
+    fileprivate var isRefilled: Bool { notes.contains(.replaced) && !verdict.isFault }
     fileprivate var isVoid: Bool { verdict.isFault && !isRecalled && verdict != .doubted }
 }
 

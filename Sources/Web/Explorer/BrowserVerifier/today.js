@@ -71,6 +71,17 @@ function isVoid(part) {
 }
 
 /**
+ * The kWh that were corrected away and filled with other energy after the file was made.
+ * @type {(parts: TodaysPart[], shown: {range: object, notes: string[]}[]) => number}
+ */
+function replacedEnergy(parts, shown) {
+  const refilled = parts.filter(({ notes, standing }) =>
+    notes.includes("replaced") && !FAULTS.includes(standing));
+  return metEnergy(meetings(withParsedRanges(refilled),
+    shown.filter(({ notes }) => !notes.includes("replaced"))));
+}
+
+/**
  * Issued registry certificates with the range of their D-RECs, and the difference between the
  * registry's numbers and the ledger's.
  * @type {(certificates: object[], nameOf: (certificate: object) => string) => object[]}
@@ -129,9 +140,9 @@ async function changesSince(statement, parts, lots) {
  * The verdict, its headline and advice, as `drec verify --online` finds them. Only a proof has
  * changes.
  * @type {(parts: TodaysPart[], inReport: object[] | null, isRestated: boolean,
- *   changes: Changes | null) => string[]}
+ *   changes: Changes | null, replaced: number) => string[]}
  */
-function todaysVerdict(parts, inReport, isRestated, changes) {
+function todaysVerdict(parts, inReport, isRestated, changes, replaced) {
   /** @type {(test: (part: TodaysPart) => boolean) => number} */
   const counted = (test) => countedEnergy(parts.filter(test), inReport);
   const total = counted(() => true);
@@ -146,6 +157,7 @@ function todaysVerdict(parts, inReport, isRestated, changes) {
     [recalled, tr("{amount} kWh recalled", { amount: recalled })],
     [voided, tr("{amount} kWh frozen or withdrawn", { amount: voided })],
     [doubted, tr("{amount} kWh doubted", { amount: doubted })],
+    [replaced, tr("{amount} kWh replaced by other energy", { amount: replaced })],
     [redeemed, tr("{amount} kWh since redeemed", { amount: redeemed })],
     [writtenOff, tr("{amount} kWh since written off", { amount: writtenOff })],
     [transferred, tr("{amount} kWh since transferred", { amount: transferred })],
@@ -157,7 +169,7 @@ function todaysVerdict(parts, inReport, isRestated, changes) {
   if (isRestated && !isFaulty) {
     return ["outOfDate", tr("Out of date: a newer report has replaced it"), advice];
   }
-  if (hasNewFault || redeemed + writtenOff + transferred + cancelled > 0) {
+  if (hasNewFault || redeemed + writtenOff + transferred + cancelled + replaced > 0) {
     return ["outOfDate", outOfDateHeadline(found, total, recalled, voided), advice];
   }
   if (isFaulty) {
@@ -224,7 +236,8 @@ async function askForVerdict({ statement, levels, report, counted }, network) {
   }
   const all = parts.flat();
   const changes = statement ? await changesSince(statement, all, lots.flat()) : null;
-  const [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes);
+  const replaced = replacedEnergy(all, counted ?? withParsedRanges(statement.standingParts));
+  const [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes, replaced);
   const isQuestioned = verdict !== "valid" && all.some((part) =>
     FAULTS.includes(part.standing) || part.notes.includes("recallProposed"));
   const list = isQuestioned ? [" ", element("a", { href: "/recalls" }, tr("Recalls"))] : [];
