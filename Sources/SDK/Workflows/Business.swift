@@ -22,7 +22,7 @@ package struct Business: Sendable {
 
     /// The procedures that succeed again when they are done, and then change nothing.
     private static let repeatable: Set<Procedure> = [
-        .openFacility, .closeDevices, .issue, .openRecall, .drawSample,
+        .openFacility, .closeDevices, .issue, .openRecall, .drawSample, .share,
     ]
 
     package let signer: Signer
@@ -64,6 +64,24 @@ package struct Business: Sendable {
         return Outcome(
             number: result.value.number,
             message: Phrase(sentences: result.proposals.map { $0.phrase(at: now) }))
+    }
+
+    /// Takes the steps that follow a procedure's deciding transaction, where a kill has left them
+    /// out. It signs nothing if they are done.
+    package func finish(_ procedure: Procedure, _ text: RequestText) async throws {
+        guard Self.stepsOfSellers.contains(procedure),
+            let number = LogIndex(argument: text(.sale) ?? ""),
+            // The initiative settles sales that it cannot read.
+            let deal = try? await deal(number), deal.seller == account
+        else { return }
+        if procedure == .receipt, deal.stage == .unpaid,
+            deal.account.entries.last?.document?.sale.bindsSeller == true
+        {
+            try await bind(deal)
+        }
+        _ = try await accountingToClients(after: procedure, text) {
+            Outcome(number: number, message: Phrase(sentences: []))
+        }
     }
 
     private func carryOut(

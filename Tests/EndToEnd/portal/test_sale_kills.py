@@ -88,6 +88,25 @@ class SaleKillTests(KillSteps):
         self.at_every_step(lambda step: self.site.act("sale-accept", body, f"accept-{step}"), check, 6)
 
     @pytest.mark.slow
+    def test_a_retry_with_the_same_key_finishes_a_receipt(self):
+        body = {}
+
+        def prepare():
+            body["sale"] = self.number(
+                "sale", "request", "--page", self.page, "--kilowatt-hours", "1", "--billing", "Kiel", *self.buying)
+            invoice = {**body, "invoiceNumber": body["sale"], "address": "Kisumu", "bank": "KCB"}
+            self.assertEqual(self.site.act("sale-accept", invoice, f"accept-{body['sale']}")[0], 200)
+
+        def check(step, answer):
+            self.assertEqual(answer[0], 200, answer)
+            self.assertEqual([sale["status"] for sale in self.site.node.pages("/v1/sales")], ["paid"] * step)
+            self.assertEqual(self.count("/v1/documents?kind=message"), 2 * step)
+            prepare()
+
+        prepare()
+        self.at_every_step(lambda step: self.site.act("sale-receipt", body, f"receipt-{step}"), check, 6)
+
+    @pytest.mark.slow
     def test_a_retry_with_the_same_key_finishes_a_forward_purchase(self):
         site = self.site
         site.token = self.user("bea", self.buying).token()

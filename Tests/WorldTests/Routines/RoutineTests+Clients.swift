@@ -99,7 +99,7 @@ extension RoutineTests {
                 "A4/sale-request",
                 [
                     "page": page["number"] ?? 0, "kilowattHours": 200, "billing": "Acme",
-                    "firstDay": "\(member.ago(-1))", "lastDay": "\(member.ago(-60))",
+                    "firstDay": "\(member.ago(-1))", "lastDay": "\(member.ago(-120))",
                 ])
             let sale: [String: Any] = ["sale": request["sale"] ?? 0]
             func invoiceNextMonth(_ number: String) async throws {
@@ -125,6 +125,17 @@ extension RoutineTests {
                         "shares"] as? [[String: String]]
                 #expect(shares?.compactMap { $0["invoiced"] } == invoiced)
             }
+
+            try await seller.act("A5/sale-receipt", sale.merging(["amount": "6.00"]) { $1 })
+            try await member.drec("device close D1 --yes", as: .owner)
+            try await member.drec("device close D2 --yes", as: .neighbour)
+            let deposit = [
+                "deposit": "1", "invoiceNumber": "3", "address": "Kisumu", "bank": "KCB",
+            ]
+            let refusal = try await seller.act(
+                "A5/sale-invoice", sale.merging(deposit) { $1 }, status: 422)
+            #expect(
+                (refusal["fields"] as? [String: String])?["deposit"]?.contains("closed") == true)
         }
     }
 

@@ -8,7 +8,7 @@ import Wire
 /// The ledger's side of a forward sale.
 package struct ForwardState: Sendable {
     package let reservation: V1.Reservation
-    package let committed: Int
+    let given: DeviceRanges
     /// The devices that can still be committed, for each producer that has a part in the sale.
     let openByOwner: [AccountID: DeviceRanges]
     /// Whether suspensions leave the sale no device that can deliver.
@@ -17,6 +17,7 @@ package struct ForwardState: Sendable {
     package var canGrow: Bool = false
 
     package var open: DeviceRanges { DeviceRanges(openByOwner.values.flatMap(\.devices)) }
+    package var committed: Int { Int(given.count) }
     package var isDelivering: Bool { committed > 0 }
 }
 
@@ -52,7 +53,7 @@ extension Business {
             open.values.contains { $0.count > 0 }
             || asked.contains { $0.given.removing($0.suspended).count > 0 }
         return ForwardState(
-            reservation: reservation, committed: asked.reduce(0) { $0 + Int($1.given.count) },
+            reservation: reservation, given: DeviceRanges(asked.flatMap(\.given.devices)),
             openByOwner: open,
             isSuspended: !canDeliver && asked.contains { $0.suspended.count > 0 },
             canGrow: isOpen
@@ -273,6 +274,7 @@ extension Business {
         guard try await forwardState(of: deal)?.isSuspended != true else {
             throw InvalidRequest([.deposit: Phrase("The devices of this sale are suspended.")])
         }
+        if try await hasLostDevices(deal) { throw InvalidRequest([.deposit: Self.lostDevices]) }
         let rate: UInt64 = input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0
         let whole: Int128 = Invoice.total(of: cost, taxRate: rate).minor
         let limit: Money = Money(max(0, whole - deal.account.held.minor), terms.currency)

@@ -134,7 +134,7 @@ extension Business {
         return try named(among: candidates, or: likely, &input)
     }
 
-    private func bind(_ deal: Deal) async throws {
+    func bind(_ deal: Deal) async throws {
         guard let entry = deal.sale?.entry else { return }
         var action: ProtoSettleSale = ProtoSettleSale()
         action.sale = entry.rawValue

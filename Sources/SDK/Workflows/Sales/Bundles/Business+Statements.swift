@@ -7,13 +7,17 @@ import Wire
 
 /// The statements by which clients see their shares.
 extension Business {
+    static let stepsOfSellers: Set<Procedure> = [
+        .accept, .invoice, .credit, .receipt, .refund, .deliver, .cancel,
+    ]
+
     /// Brings the clients up to date after a seller's step. After a kill, the sale offers that as a
     /// step.
     func accountingToClients(
         after procedure: Procedure, _ text: RequestText, _ step: () async throws -> Outcome
     ) async throws -> Outcome {
-        let steps: [Procedure] = [.accept, .invoice, .credit, .receipt, .refund, .deliver, .cancel]
-        guard steps.contains(procedure), let number = LogIndex(argument: text(.sale) ?? ""),
+        guard Self.stepsOfSellers.contains(procedure),
+            let number = LogIndex(argument: text(.sale) ?? ""),
             try await isAggregator
         else { return try await step() }
         let outcome: Outcome = try await step()
