@@ -94,8 +94,10 @@ class UploadTests(UploadCase):
     def test_a_remembered_zone_yields_to_that_of_other_devices(self):
         account, owner = self.register("developer")
         sites = {"maipu": ("CHL", "-33.51", "-70.76", 3), "bali": ("IDN", "-8.65", "115.22", 16)}
-        for name, (country, latitude, longitude, _) in sites.items():
-            self.device(owner, name, "--country", country, "--latitude", latitude, "--longitude", longitude)
+        devices = {
+            name: self.device(owner, name, "--country", country, "--latitude", latitude, "--longitude", longitude)
+            for name, (country, latitude, longitude, _) in sites.items()
+        }
         person = self.member("camila", owner)
         for number, name in enumerate(["maipu", "bali"] * 2):
             self.confirm(person, self.review(person, person.upload(OWN + day(name, 2 + number // 2, 50_000))[1]))
@@ -103,6 +105,12 @@ class UploadTests(UploadCase):
             readings = self.network.get(f"/v1/entries/{entry['entry']}/reads")[1].decode()
             self.assertIn(f"T{sites[name][3]:02}:00:00", readings)
         self.assertEqual(self.active(account), 200)
+
+        both = self.review(person, person.upload(OWN + day("maipu", 6, 50_000) + day("bali", 6, 50_000))[1])
+        self.assertRegex(both, r'class="notice[^\n]*“timezone”')
+        close = {"do": "close", "end": "2024-03-20", "sure": "yes", "device": devices["bali"]}
+        person.ask("POST", "/my/devices/close", close)
+        self.assertEqual(self.json("device", "show", devices["bali"])["effective"], "2024-03-19T16:00:00Z")
 
         # Hours do not show their zone, so the remembered one stays, with a link to the devices' own.
         hour = "maipu,2024-03-{0}T13:00{1},2024-03-{0}T14:00{1},5000\n"

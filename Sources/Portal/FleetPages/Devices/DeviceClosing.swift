@@ -38,8 +38,7 @@ struct DeviceClosing: VisitorPage {
             for (owner, own) in Dictionary(grouping: devices, by: \.owner).sorted(by: {
                 $0.key < $1.key
             }) {
-                try await editor(for: owner).close(
-                    own.map(\.id), from: end)
+                try await close(own, of: owner, from: end, typed: values["end"])
             }
             let text = tr(
                 "{count} device was closed.", plural: "{count} devices were closed.",
@@ -54,6 +53,24 @@ struct DeviceClosing: VisitorPage {
         view.problem = problem
         view.closed = devices.count - view.devices.count
         return .page(view.page(sendingTo: path))
+    }
+
+    /// A day begins at each device's own midnight.
+    private func close(
+        _ devices: [V1.Device], of owner: AccountID, from end: Timestamp?, typed text: String
+    ) async throws {
+        guard let end else {
+            return try await editor(for: owner).close(devices.map(\.id), from: nil)
+        }
+        var groups: [Timestamp: [DeviceID]] = [:]
+        for device in devices {
+            let time: Timestamp = try await LocalZone.start(
+                typed: text, as: end, at: device, client)
+            groups[time, default: []].append(device.id)
+        }
+        for (time, ids) in groups.sorted(by: { $0.key < $1.key }) {
+            try await editor(for: owner).close(ids, from: time)
+        }
     }
 
     func question(_ devices: [V1.Device], _ values: FormValues) async throws -> DeviceClosingView {

@@ -144,7 +144,7 @@ struct DevicePage: VisitorPage {
                 try await page(id.description, notice: $0)
             }
         case .change:
-            let start = try DeviceFields.start(form.mainField, values, now: model.now)
+            let start: Timestamp? = try await time(in: form.mainField, values, of: model)
             let question: PortalAnswer? = try await question(about: id, values) {
                 $0 = try DeviceFields.revised($0, by: values, now: model.now)
             }
@@ -153,7 +153,7 @@ struct DevicePage: VisitorPage {
                 try DeviceFields.revised($0, by: values, now: model.now)
             }
         case .close:
-            let end = try DeviceFields.start(form.mainField, values, now: model.now)
+            let end: Timestamp? = try await time(in: form.mainField, values, of: model)
             guard ConfirmationPage.isConfirmed(values) else {
                 let question = try await DeviceClosing(visit: visit).question(
                     [model.device], values)
@@ -162,6 +162,14 @@ struct DevicePage: VisitorPage {
             try await editor.close([id], from: end)
         }
         return nil
+    }
+
+    /// Nil for now.
+    private func time(in field: String, _ values: FormValues, of model: DeviceModel) async throws
+        -> Timestamp?
+    {
+        guard let typed = try DeviceFields.start(field, values, now: model.now) else { return nil }
+        return try await LocalZone.start(typed: values[field], as: typed, at: model.device, client)
     }
 
     /// Asks before a change that ends the approval.

@@ -59,9 +59,8 @@ struct DeviceSale: VisitorPage {
             return nil
         }
         let day: CivilDay = .init(typed)
-        let start: Timestamp =
-            values["soldOn"] == day.text
-            ? try await LocalZone.start(of: day, at: model.device, client) : typed
+        let start: Timestamp = try await LocalZone.start(
+            typed: values["soldOn"], as: typed, at: model.device, client)
         guard start <= model.now else {
             throw DeviceFields.problem("soldOn", Phrase("{day} is in the future.", ["day": day]))
         }

@@ -59,9 +59,8 @@ struct JobPage: VisitorPage {
         guard case .readings(let found) = model.content, let proposal = found.proposedZone,
             values.filled(ReadChoice.timeZone.rawValue) == nil
         else { return model }
-        let zone: String = proposal.name
-        guard proposal.fitsReadings else {
-            model.devicesZone = zone
+        guard let zone = proposal.name, proposal.fitsReadings else {
+            model.devicesZone = proposal
             return model
         }
         var choices: ReadChoices = model.choices

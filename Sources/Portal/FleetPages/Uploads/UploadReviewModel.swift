@@ -23,8 +23,9 @@ struct UploadReviewModel {
     var deviceNames: [String] = []
     /// The devices' time zone, if it applies because neither the file nor the user named one.
     var assumedZone: String?
-    /// The devices' time zone, if it does not apply because their readings may follow another.
-    var devicesZone: String?
+    /// The devices' time zone, if it does not apply because they have several, or because their
+    /// readings may follow another.
+    var devicesZone: LocalZone.Proposal?
 
     /// Whether the choices are those of an earlier file with the same columns.
     var isRemembered: Bool {

@@ -60,9 +60,16 @@ struct UploadReviewView {
     }
 
     private var otherZone: HTML {
-        guard let zone = model.devicesZone, let applied = model.choices.timeZone else {
-            return .empty
+        guard let proposal = model.devicesZone else { return .empty }
+        guard let zone = proposal.name else {
+            let text: HTML = tr(
+                """
+                This file’s devices are in several time zones, but all its rows are read in \
+                {applied}. For local times, add a column “timezone”, or upload a file for each zone.
+                """, ["applied": model.choices.timeZone ?? "UTC"])
+            return .notice(text, .waiting)
         }
+        guard let applied = model.choices.timeZone else { return .empty }
         var local: ReadChoices = model.choices
         local.timeZone = zone
         let text: HTML = tr(

@@ -2,6 +2,7 @@ package import Client
 import Intake
 import Ledger
 package import Primitives
+import Workflows
 
 /// Finds the devices' time zone for files and days that state none.
 package enum LocalZone {
@@ -10,13 +11,14 @@ package enum LocalZone {
 
     /// The zone of a file's devices, where the file is read in another.
     package struct Proposal: Codable, Sendable {
-        package let name: String
+        /// Nil if the devices' clocks differ.
+        package let name: String?
         /// Whether the devices have no readings, or their latest ones cover its whole days. After
         /// other readings, a change of zone may leave a gap or an overlap.
         package let fitsReadings: Bool
     }
 
-    /// Nil if the devices' clocks differ, or if the file or a choice of UTC settles the zone.
+    /// Nil if the file is read in its devices' zone, or if the file or a choice of UTC settles the zone.
     ///
     /// - Parameter chosen: the zone among the user's choices.
     static func proposal(for forecast: ReadForecast, chosen: String?, _ client: NodeClient)
@@ -32,7 +34,8 @@ package enum LocalZone {
         let names: Set<String?> = Set(devices.values.map(zoneName))
         let zones: [Zone] = names.compactMap { $0.flatMap { Zone($0) } }
         let clocks: Set<[Int]> = Set(zones.map { offsets(of: $0, from: client.clock.now) })
-        guard zones.count == names.count, clocks.count == 1,
+        guard clocks.count <= 1 else { return Proposal(name: nil, fitsReadings: false) }
+        guard zones.count == names.count,
             !clocks.contains(offsets(of: applied, from: client.clock.now)),
             let zone = zones.min(by: { $0.name < $1.name })
         else { return nil }
@@ -43,8 +46,16 @@ package enum LocalZone {
             name: zone.name, fitsReadings: latest.values.allSatisfy { hasWholeDays($0, in: zone) })
     }
 
+    /// A typed day begins as ``start(of:at:_:)`` says; a typed time stays as it is.
+    package static func start(
+        typed text: String, as time: Timestamp, at device: V1.Device, _ client: NodeClient
+    ) async throws -> Timestamp {
+        let day: CivilDay = .init(time)
+        return text == day.text ? try await start(of: day, at: device, client) : time
+    }
+
     /// The device's own midnight, unless its zone is unknown or its readings follow UTC days.
-    package static func start(of day: CivilDay, at device: V1.Device, _ client: NodeClient)
+    private static func start(of day: CivilDay, at device: V1.Device, _ client: NodeClient)
         async throws -> Timestamp
     {
         guard let name = zoneName(of: device), let zone = Zone(name) else { return day.start }
