@@ -42,10 +42,10 @@ struct NodeBackup {
             $0.contains(SentReadings.marker) && !$0.hasSuffix("-journal")
         }.map { "portal/\($0)" }
         for path in sent { try copyDatabase(path) }
-        try copyDatabase("chain.sqlite")
+        try copyEssential("chain.sqlite")
         // Uploads and profiles that have come since the first pass.
         try copyLooseFiles()
-        try copyDatabase("registry.sqlite")
+        try copyEssential("registry.sqlite")
         try copyUnlessDamaged("documents.sqlite")
         let genesis = try GenesisFile.load(configuration.genesis)
         let chain = try ChainStore(path: NodeFiles.chain(target), genesis: genesis, creating: false)
@@ -93,6 +93,16 @@ struct NodeBackup {
     private mutating func copyDatabase(_ path: String) throws {
         try DatabaseCopy.make(of: "\(data)/\(path)", at: "\(target)/\(path)")
         databases.append(path)
+    }
+
+    /// A backup without this file could not be restored.
+    private mutating func copyEssential(_ path: String) throws {
+        do { try copyDatabase(path) } catch {
+            guard let fault = DatabaseCopy.damage(of: "\(data)/\(path)") else { throw error }
+            throw ClientFailure.failed(
+                "\(path) is damaged (\(fault)), so nothing was saved: read 'drec help troubleshooting'"
+            )
+        }
     }
 
     private mutating func copyUnlessDamaged(_ path: String) throws {
