@@ -65,6 +65,19 @@ struct ProductLineTests {
         try ledger.approve(6...6)
     }
 
+    @Test mutating func `only the day on which a meter gets its key may be unsigned`() throws {
+        let before = ledger.now
+        try ledger.advance(3_600)
+        try ledger.revise(6) { $0.meterKey = publicKey("late meter") }
+        try ledger.approve(6...6, checksMeters: true)
+        try ledger.advance(10 * secondsPerDay)
+        for (days, code) in [(1, nil), (9, .meterSignatureMissing)] as [(UInt64, RefusalCode?)] {
+            let end = Timestamp(before.rawValue + days * secondsPerDay)
+            let row = SampleNetwork.delta(6, before, end, 900)
+            #expect(try ledger.refusal(of: [row])?.code == code)
+        }
+    }
+
     @Test(arguments: [false, true]) mutating func `only a mere move keeps earlier time approved`(
         changesType: Bool
     ) throws {

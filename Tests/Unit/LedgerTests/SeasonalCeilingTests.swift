@@ -62,6 +62,11 @@ struct SeasonalCeilingTests {
         Case(start: "2022-01-01", end: "2023-01-01", yield: 2_000, code: .aboveMonthLimit),
         Case(start: "2022-12-01", end: "2023-01-01", yield: 50, code: .aboveMonthLimit, rules: 6),
         Case(start: "2022-12-10", end: "2022-12-11", yield: 3, code: .aboveDayLimit, rules: 6),
+        Case(start: "2022-12-01", end: "2023-01-03", yield: 100, code: nil, rules: 9),
+        Case(start: "2022-12-01", end: "2023-01-03", yield: 100, code: .aboveMonthLimit, rules: 10),
+        Case(start: "2022-11-01", end: "2023-02-01", yield: 250, code: .aboveMonthLimit, rules: 10),
+        Case(start: "2022-11-01", end: "2023-02-01", yield: 130, code: nil, rules: 10),
+        Case(start: "2022-01-01", end: "2023-01-01", yield: 1_100, code: nil, rules: 10),
     ])
     func `ceilings and expectation follow the months from rules 7 on`(one: Case) throws {
         var ledger = try SeasonalCeilingTests.hamburg(rules: one.rules)

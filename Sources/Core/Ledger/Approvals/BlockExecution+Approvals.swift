@@ -162,7 +162,7 @@ extension BlockExecution {
         intake: inout ReadIntake
     ) throws -> Bool {
         guard device.baseline.approval.meterChecked > 0, row.meterSignature == nil,
-            !intake.isEvidence, !revision.meterKey.isEmpty,
+            !intake.isEvidence, try hasMeterKey(during: row, from: revision),
             try standing(ofReviewerOf: device, &intake) != .banned
         else { return false }
         guard let replaced = intake.replaced[device.id] else {
@@ -176,6 +176,16 @@ extension BlockExecution {
                 "Without it a replacement may only lower the energy of the same time.")
         }
         return true
+    }
+
+    /// Only the day on which a meter gets its key may be unsigned. A longer row could start before
+    /// the key and take months of checked time.
+    private func hasMeterKey(during row: ReadRow, from revision: ReadIntake.Revision) throws -> Bool
+    {
+        guard revision.meterKey.isEmpty else { return true }
+        let lastDay: Timestamp = .init(row.end.rawValue - min(row.end.rawValue, 25 * 3_600))
+        return try hasRules10
+            && state.intakeRevision(of: row.device, at: lastDay)?.value.meterKey.isEmpty == false
     }
 
     /// A corrected counter would let the owner choose where a checked meter's next step starts.

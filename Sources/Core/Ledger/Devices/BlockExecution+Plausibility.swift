@@ -27,8 +27,37 @@ extension BlockExecution {
                 part, of: window, device.baseline.approval, revision: revision, intake: &intake)
             try judge(part, adding: added, of: device, revision, intake: &intake)
         }
+        if hasRules10 { try checkSeasons(of: window, parts, intake: &intake, revision) }
         try checkYears(parts, of: device, revision, intake: &intake)
         return parts
+    }
+
+    /// The months of a long window count as no darker than the mean, so its total must fit their
+    /// true seasons. Otherwise joining the rows of a winter would raise their ceiling.
+    private mutating func checkSeasons(
+        of window: ReadWindow, _ parts: [ReadIntake.MonthPart], intake: inout ReadIntake,
+        _ revision: ReadIntake.Revision
+    ) throws {
+        guard parts.count > 1, let limits = parts[0].month.limits, limits.isSpread,
+            let yield = Ceiling.seasonal(
+                try countryYield(revision.country, intake: &intake), context.parameters)
+        else { return }
+        var limit: UInt64 = 0
+        for part in parts {
+            let month: CivilMonth = part.month.month
+            limit += ceilings.period(
+                capacity: Watts(limits.capacity), seconds: UInt64(part.window.count),
+                years: Ceiling.completedYears(from: Timestamp(limits.commissioned), to: month.end),
+                yieldMilli: Ceiling.monthYieldMilli(
+                    yield, month: month.month, parameters: context.parameters),
+                factorPpm: context.parameters.monthFactorPpm, parameters: context.parameters)
+        }
+        let energy: UInt64 = window.energy.rawValue
+        guard energy > limit else { return }
+        throw Refusal(
+            .aboveMonthLimit, "watt_hours",
+            "\(energy.thousandth) kWh in these months, at most \(limit.thousandth) kWh.",
+            limit: limit, excess: energy - limit)
     }
 
     /// A window's shares by month and day: by seconds, rounded down, the remainder to the last day.
