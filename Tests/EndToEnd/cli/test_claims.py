@@ -16,6 +16,7 @@ from harness.claims import COLUMNS, WHOLE_DAY, ClaimNetwork, hours, nairobi, ser
 from harness.running_network import FAILED, REFUSED
 from harness.settings import DREC
 
+HOUR = datetime.timedelta(hours=1)
 EXAMPLE = ("Nairobi,KEN,2026-06-01T00:00:00Z,2026-06-01T06:00:00Z,0\n"
            + hours("Nairobi,KEN", "2026-06-01T06:00Z", [2000] * 5)
            + "Nairobi,KEN,2026-06-01T11:00:00Z,2026-06-01T18:00:00Z,0\n"
@@ -229,11 +230,32 @@ class ClaimTests(ClaimNetwork):
         self.school()
         start = datetime.datetime(2026, 5, 31, 6)
         times = [(start + datetime.timedelta(hours=hour)).isoformat() for hour in range(53)]
-        for column, row in (",timezone", "{},{},1000,Pacific/Auckland"), ("", "{}+12:00,{}+12:00,1000"):
-            rows = "".join("Shop,NZL," + row.format(*pair) + "\n" for pair in itertools.pairwise(times))
+        for column, row, ends in (
+            (",timezone", "{},{},1000,Pacific/Auckland", times),
+            (",timezone", "{}Z,{}Z,1000,Pacific/Auckland", times),
+            ("", "{}+12:00,{}+12:00,1000", times),
+            ("", "{}+12:00,{}+12:00,1000", times[::24]),
+        ):
+            rows = "".join("Shop,NZL," + row.format(*pair) + "\n" for pair in itertools.pairwise(ends))
             self.plan(rows, columns=COLUMNS + column)
             [site] = json.loads(pathlib.Path(self.directory, "claim.json").read_text())["sites"]
             self.assertEqual(site["start"], datetime.datetime.fromisoformat("2026-06-01T00:00+12:00").timestamp())
+
+    def test_overlapping_downloads_of_one_meter_count_once(self):
+        def sites(rows, *options):
+            lines = "".join(f"{start.isoformat()},{(start + HOUR).isoformat()},30.7\n" for start in rows)
+            self.plan(lines, "--country", "DEU", *options, columns="start,end,wh", period=("--year", "2025"))
+            claim = json.loads(pathlib.Path(self.directory, "claim.json").read_text())
+            return [sum(len(run["wattHours"]) for run in site["runs"]) for site in claim["sites"]]
+
+        def day(text):
+            return [datetime.datetime.fromisoformat(text) + hour * HOUR for hour in range(24)]
+
+        self.school()
+        winter, summer = day("2025-12-31T00:00+01:00"), day("2025-07-01T00:00+02:00")
+        self.assertEqual(sites(winter), [24])
+        for rows in summer, winter, winter[5:], winter[:3] + winter[9:]:
+            self.assertEqual(sites(rows, "--add"), [48])
 
     def test_the_piece_that_new_year_cuts_from_a_long_reading_counts_for_no_month(self):
         self.plant("quarterly")

@@ -26,9 +26,11 @@ package struct ConsumptionFile: Sendable {
         package let residual: UInt64?
         /// Ascending, without overlap and not empty.
         package let rows: [Row]
-        /// The zone of its times without an offset, and the midnights among those with one.
+        /// The zone that is named for it, and the midnights among its times with an offset.
         package var zone: Zone?
         package var midnights: Set<Int> = []
+        /// The first offset of each written day, by its midnight on the wall clock.
+        package var offsets: [Int: Int] = [:]
     }
 
     /// The site of a file that names none.
@@ -161,8 +163,9 @@ package struct ConsumptionFile: Sendable {
                 Site(
                     name: id.text, country: country, average: facts.factors[.average]?[id],
                     residual: facts.factors[.residual]?[id], rows: rows,
-                    zone: reads.localZones[id].flatMap { $0.isAssumed ? nil : $0 },
-                    midnights: reads.midnights[id, default: []]))
+                    zone: reads.localZones[id]?.isAssumed == true ? nil : reads.namedZones[id],
+                    midnights: reads.midnights[id, default: []],
+                    offsets: reads.offsets[id, default: [:]]))
         }
         return reads.localZones
     }

@@ -33,6 +33,11 @@ package struct ReadRows {
     /// Consumption only: the midnights among each site's times with an offset.
     private(set) var midnights: [ExternalID: Set<Int>] = [:]
 
+    /// Consumption only: the first offset of each written day, by its midnight on the wall clock.
+    private(set) var offsets: [ExternalID: [Int: Int]] = [:]
+    /// Consumption only: the zone that the file or its user names for times with an offset.
+    private(set) var namedZones: [ExternalID: Zone] = [:]
+
     /// Wh to which the values read so far are rounded: 1, 10, 100 or 1000.
     package var stepWattHours: UInt64 { (9..<max(9, lastDigit)).reduce(1) { step, _ in step * 10 } }
 
@@ -114,6 +119,13 @@ package struct ReadRows {
     private mutating func noteZone(of value: RowReader.Value) {
         if let time = value.start, time.offset != nil, time.isMidnight {
             midnights[value.device, default: []].insert(time.axis)
+        }
+        if !value.zone.isAssumed { namedZones[value.device] = value.zone }
+        if let time = value.start ?? value.end, let offset = time.offset {
+            let day: Int = time.wallSeconds - time.wallSeconds % 86_400
+            if offsets[value.device]?[day] == nil {
+                offsets[value.device, default: [:]][day] = offset
+            }
         }
         guard (value.start ?? value.end)?.offset == nil, !file.columns.startsInUTC,
             localZones[value.device]?.isAssumed != true

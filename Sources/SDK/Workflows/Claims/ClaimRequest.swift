@@ -62,7 +62,7 @@ package struct ClaimRequest: Codable, Sendable {
                     other: Int($0.otherWattHours))
             }
             let local: Range<Int> = try localPeriod(
-                of: rows, in: source.zone ?? zone, midnights: source.midnights)
+                of: rows, in: source.zone ?? zone, offsets: source.offsets)
             var site: ConsumptionSite = ConsumptionSite(
                 name: source.name, country: "\(source.country)", period: local,
                 rows: rows)
@@ -134,7 +134,7 @@ package struct ClaimRequest: Codable, Sendable {
         return shifts.allSatisfy { $0 == 0 } ? nil : shifts
     }
 
-    private func localPeriod(of rows: [ConsumptionSite.Row], in zone: Zone?, midnights: Set<Int>)
+    private func localPeriod(of rows: [ConsumptionSite.Row], in zone: Zone?, offsets: [Int: Int])
         throws -> Range<Int>
     {
         /// The offset of the clock that shows midnight at this time.
@@ -150,13 +150,16 @@ package struct ClaimRequest: Codable, Sendable {
         var (start, end): (Int, Int) = (period.lowerBound, period.upperBound)
         if let zone {
             (start, end) = (try midnight(start, zone), try midnight(end, zone))
-        } else if !midnights.contains(first), midnights.contains(where: { offset($0) != 0 }) {
-            // The rows state their offsets, but the first one starts in the middle of a day.
-            func local(_ day: Int) -> Int {
-                day - offset(midnights.min { abs($0 - day) < abs($1 - day) } ?? day)
+        } else if offsets.values.contains(where: { $0 != 0 }) {
+            let days: [Int] = offsets.keys.sorted()
+            func stated(near ends: [Int]) -> Int {
+                func distance(_ day: Int) -> Int { ends.map { abs(day - $0) }.min() ?? 0 }
+                return days.min { distance($0) < distance($1) }.flatMap { offsets[$0] } ?? 0
             }
-            start = local(start)
-            end = period.count < 365 * Seconds.day ? local(end) : start + period.count
+            // Both ends of a whole year have the same summer time.
+            let isYear: Bool = (365...366).contains(period.count / Seconds.day)
+            start -= stated(near: [period.lowerBound] + (isYear ? [period.upperBound] : []))
+            end -= stated(near: [period.upperBound] + (isYear ? [period.lowerBound] : []))
         } else if abs(offset(first) - offset(last)) <= Seconds.hour
             || (1...Seconds.zone).contains(start - first)
         {

@@ -34,7 +34,7 @@ struct SiteList {
         var named: ConsumptionSite = site
         while let index = indices[named.identity], !isSamePlace(sites[index], site) {
             number += 1
-            named = site.with(name: "\(site.name) \(number)", rows: site.rows)
+            named = site.renamed("\(site.name) \(number)")
         }
         guard let index = indices[named.identity] else {
             append(named)
@@ -48,13 +48,8 @@ struct SiteList {
             return
         }
         let old: ConsumptionSite = sites[index]
-        let span: Range<Int> = site.span
-        let kept: [ConsumptionSite.Row] =
-            old.rows(within: site.start..<max(site.start, span.lowerBound))
-            + old.rows(within: max(site.start, span.upperBound)..<site.end)
-        var joined: ConsumptionSite = named.with(
-            name: named.name,
-            rows: (kept + site.rows).sorted { $0.time.lowerBound < $1.time.lowerBound })
+        let kept: [ConsumptionSite.Row] = old.rows(outside: site.coveredTime)
+        var joined: ConsumptionSite = old.joined(with: site, keeping: kept)
         for factor in [\ConsumptionSite.average, \.residual] {
             guard let earlier = old[keyPath: factor] else { continue }
             if joined[keyPath: factor] == nil { joined[keyPath: factor] = earlier }
@@ -66,7 +61,7 @@ struct SiteList {
         }
         if !joined.includes(old) {
             changed.append(.user(old.name))
-            replacedWattHours += old.rows.wattHours - kept.wattHours
+            replacedWattHours += old.rows.wattHours + site.rows.wattHours - joined.rows.wattHours
         }
         sites[index] = joined
     }
@@ -79,46 +74,6 @@ struct SiteList {
     private mutating func append(_ site: ConsumptionSite) {
         indices[site.identity] = sites.count
         sites.append(site)
-    }
-}
-
-extension ConsumptionSite {
-    /// The sites of a claim must differ in their names, whatever their countries.
-    var identity: String { name.lowercased() }
-
-    /// Whether it comes from a file that names no site.
-    var isUnnamed: Bool { name == ConsumptionFile.unnamedSite }
-
-    func includes(_ other: ConsumptionSite) -> Bool {
-        agrees(with: other) && (other.span.isEmpty || other.span.clamped(to: span) == other.span)
-    }
-
-    /// Whether it has all of another's rows within its own time.
-    func agrees(with other: ConsumptionSite) -> Bool {
-        let own: [Range<Int>: Int] = Dictionary(
-            rows.map { ($0.time, $0.wattHours) }, uniquingKeysWith: +)
-        let span: Range<Int> = span
-        return other.rows.allSatisfy { !$0.time.overlaps(span) || own[$0.time] == $0.wattHours }
-    }
-
-    /// From its first row to its last.
-    fileprivate var span: Range<Int> {
-        let rows: [Row] = rows
-        return (rows.first?.time.lowerBound ?? 0)..<(rows.last?.time.upperBound ?? 0)
-    }
-
-    /// A row that crosses an end is shared by time.
-    fileprivate func rows(within period: Range<Int>) -> [Row] {
-        ConsumptionSite(name: name, country: country, period: period, rows: rows).rows
-    }
-
-    fileprivate func with(name: String, rows: [Row]) -> ConsumptionSite {
-        var site: ConsumptionSite = .init(
-            name: name, country: country, period: start..<end, rows: rows)
-        site.average = average
-        site.residual = residual
-        site.monthShifts = monthShifts
-        return site
     }
 }
 
