@@ -89,19 +89,7 @@ extension RoutineTests {
             for client in [TestAccount.owner, .neighbour] {
                 try await member.drec("account delegation set A5 --roles trading", as: client)
             }
-            let page = try await seller.act(
-                "A5/page-publish",
-                [
-                    "name": "Roofs", "devices": "D1..2", "price": 100, "currency": "EUR",
-                    "consent": true, "forward": true,
-                ])
-            let request = try await member.token(.buyer).act(
-                "A4/sale-request",
-                [
-                    "page": page["number"] ?? 0, "kilowattHours": 200, "billing": "Acme",
-                    "firstDay": "\(member.ago(-1))", "lastDay": "\(member.ago(-120))",
-                ])
-            let sale: [String: Any] = ["sale": request["sale"] ?? 0]
+            let sale = try await member.requestFutureEnergy(of: "D1..2", from: .aggregator)
             func invoiceNextMonth(_ number: String) async throws {
                 try await member.pass(days: 31)
                 let fields = ["invoiceNumber": number, "address": "Kisumu", "bank": "KCB"]
@@ -139,6 +127,33 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a sale whose only device has closed cannot be accepted`() async throws {
+        try await TestMember.run { member in
+            let seller = try await member.token(.owner)
+            let sale = try await member.requestFutureEnergy(of: "D1", from: .owner)
+            try await member.drec("device close D1 --yes", as: .owner)
+            try await seller.act("A2/sale-accept", sale, status: 409)
+            #expect(try await member.items("/v1/documents?kind=message").isEmpty)
+            try await seller.act("A2/sale-cancel", sale)
+        }
+    }
+
+    @Test func `a token redeems energy of the country of consumption first`() async throws {
+        try await TestMember.run { member in
+            try await member.generate(40)
+            try await member.addDevice("lake", "--country UGA --latitude 0.35 --longitude 32.58")
+            try await member.submit(TestMember.table(member.ago(1), kilowattHours: 20, of: "lake"))
+            try await member.token(.owner).act(
+                "A2/redemptions",
+                [
+                    "kilowattHours": 20, "beneficiary": "Acme", "location": "UGA",
+                    "purpose": "Shop", "period": "2027",
+                ])
+            let left = try await member.numbers("kilowattHours", in: "/v1/lots?status=active")
+            #expect(left == [40])
+        }
+    }
+
     @Test func `a token answers a reservation`() async throws {
         try await TestMember.run { member in
             try await member.drec(
@@ -155,5 +170,28 @@ extension RoutineTests {
             try await member.generate(30, for: .neighbour)
             #expect(try await member.balance(of: .buyer) == 40)
         }
+    }
+}
+
+extension TestMember {
+    /// The buyer asks for 200 kWh of the next four months, at 100 EUR for a MWh.
+    ///
+    /// - Returns: the field that names the sale.
+    fileprivate func requestFutureEnergy(of devices: String, from seller: TestAccount) async throws
+        -> [String: Any]
+    {
+        let page = try await token(seller).act(
+            "\(seller.id)/page-publish",
+            [
+                "name": "Roofs", "devices": devices, "price": 100, "currency": "EUR",
+                "consent": true, "forward": true,
+            ])
+        let request = try await token(.buyer).act(
+            "A4/sale-request",
+            [
+                "page": page["number"] ?? 0, "kilowattHours": 200, "billing": "Acme",
+                "firstDay": "\(ago(-1))", "lastDay": "\(ago(-120))",
+            ])
+        return ["sale": request["sale"] ?? 0]
     }
 }

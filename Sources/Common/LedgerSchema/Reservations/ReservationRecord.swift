@@ -134,5 +134,6 @@ package struct ReservedDevice: Described {
             "promised", "Committed to another buyer", .flag, about: "Or to an attested pool."
         ) { $0.isPromised }
         Field("suspended", "Suspended", .flag) { $0.isSuspended }
+        Field("closed", "Closed", Kind.flag.later { !$0 }) { $0.device.value.status != .active }
     }
 }

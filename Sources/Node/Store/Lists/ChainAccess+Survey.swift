@@ -38,7 +38,8 @@ extension ChainAccess {
     package func requestedDevices(of owner: AccountID, by entry: LogIndex, at time: Timestamp)
         throws
         -> (
-            all: DeviceRanges, given: DeviceRanges, promised: DeviceRanges, suspended: DeviceRanges
+            all: DeviceRanges, given: DeviceRanges, promised: DeviceRanges, suspended: DeviceRanges,
+            closed: DeviceRanges
         )?
     {
         guard let value = try message(ProtoReservationValue.self, for: .reservation(entry)) else {
@@ -58,7 +59,13 @@ extension ChainAccess {
             }
         }
         let suspended: [DeviceID] = try suspendedDevices().map { DeviceID($0) }.filter(all.contains)
-        return (all, DeviceRanges(given), DeviceRanges(promised), DeviceRanges(suspended))
+        let closed: [DeviceID] = try all.devices.filter {
+            try lastRevision(of: $0)?.value.status != .active
+        }
+        return (
+            all, DeviceRanges(given), DeviceRanges(promised), DeviceRanges(suspended),
+            DeviceRanges(closed)
+        )
     }
 
     /// The devices whose valid approval rests on a document, also if it only covers the time

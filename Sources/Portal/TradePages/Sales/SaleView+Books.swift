@@ -25,7 +25,7 @@ extension SaleView {
             parts.append(InvoiceView.creditForm(for: invoice, at: model.path, form))
         }
         if deal.stage == .agreed, books.payable.isEmpty, model.draft == nil,
-            model.forward?.isSuspended != true
+            model.forward?.isSuspended != true, model.forward?.hasLostDevices != true
         {
             let deposit: ProcedureForm = prefilled(form(.invoice))
             parts.append(

@@ -41,7 +41,9 @@ struct StoredSurvey: DeviceSurvey {
         }
         guard let found else { throw ClientFailure.refused(Phrase("No such reservation")) }
         return RequestedDevices(
-            all: found.all, given: found.given, promised: found.promised, suspended: found.suspended
+            all: found.all, given: found.given, promised: found.promised,
+            suspended: found.suspended,
+            closed: found.closed
         )
     }
 

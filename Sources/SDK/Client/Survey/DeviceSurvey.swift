@@ -47,19 +47,22 @@ package struct RequestedDevices: Equatable, Sendable {
     /// Another reservation or an attested project has these in that time.
     package let promised: DeviceRanges
     package let suspended: DeviceRanges
+    package let closed: DeviceRanges
 
     /// The devices that can still be committed.
     package var free: DeviceRanges {
-        all.filter { !given.contains($0) && !promised.contains($0) && !suspended.contains($0) }
+        [given, promised, suspended, closed].reduce(all) { $0.removing($1) }
     }
 
     package init(
-        all: DeviceRanges, given: DeviceRanges, promised: DeviceRanges, suspended: DeviceRanges
+        all: DeviceRanges, given: DeviceRanges, promised: DeviceRanges, suspended: DeviceRanges,
+        closed: DeviceRanges
     ) {
         self.all = all
         self.given = given
         self.promised = promised
         self.suspended = suspended
+        self.closed = closed
     }
 }
 

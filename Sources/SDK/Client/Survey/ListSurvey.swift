@@ -51,7 +51,8 @@ private struct ListSurvey: DeviceSurvey {
         }
         return RequestedDevices(
             all: DeviceRanges(all.map(\.device)), given: devices(where: \.given),
-            promised: devices(where: \.promised), suspended: devices { $0.suspended == true })
+            promised: devices(where: \.promised), suspended: devices { $0.suspended == true },
+            closed: devices { $0.closed == true })
     }
 
     func wattHours(

@@ -8,16 +8,17 @@ import Wire
 /// The ledger's side of a forward sale.
 package struct ForwardState: Sendable {
     package let reservation: V1.Reservation
-    let given: DeviceRanges
+    package let committed: Int
     /// The devices that can still be committed, for each producer that has a part in the sale.
     let openByOwner: [AccountID: DeviceRanges]
     /// Whether suspensions leave the sale no device that can deliver.
     package let isSuspended: Bool
+    /// Whether its period runs, and all its devices are closed or sold.
+    package let hasLostDevices: Bool
     /// Whether the page has devices that the buyer has not asked for.
     package var canGrow: Bool = false
 
     package var open: DeviceRanges { DeviceRanges(openByOwner.values.flatMap(\.devices)) }
-    package var committed: Int { Int(given.count) }
     package var isDelivering: Bool { committed > 0 }
 }
 
@@ -53,9 +54,11 @@ extension Business {
             open.values.contains { $0.count > 0 }
             || asked.contains { $0.given.removing($0.suspended).count > 0 }
         return ForwardState(
-            reservation: reservation, given: DeviceRanges(asked.flatMap(\.given.devices)),
+            reservation: reservation, committed: asked.reduce(0) { $0 + Int($1.given.count) },
             openByOwner: open,
             isSuspended: !canDeliver && asked.contains { $0.suspended.count > 0 },
+            hasLostDevices: reservation.end > now && asked.contains { $0.closed.count > 0 }
+                && asked.allSatisfy { $0.closed == $0.all },
             canGrow: isOpen
                 && offered?.removing(DeviceRanges(kept: reservation.devices)).count ?? 0 > 0)
     }
@@ -271,10 +274,11 @@ extension Business {
         guard !deal.invoices.contains(where: \.isOpen) else {
             throw InvalidRequest([.deposit: Phrase("An invoice is still open.")])
         }
-        guard try await forwardState(of: deal)?.isSuspended != true else {
+        let state: ForwardState? = try await forwardState(of: deal)
+        if state?.hasLostDevices == true { throw InvalidRequest([.deposit: Self.lostDevices]) }
+        guard state?.isSuspended != true else {
             throw InvalidRequest([.deposit: Phrase("The devices of this sale are suspended.")])
         }
-        if try await hasLostDevices(deal) { throw InvalidRequest([.deposit: Self.lostDevices]) }
         let rate: UInt64 = input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0
         let whole: Int128 = Invoice.total(of: cost, taxRate: rate).minor
         let limit: Money = Money(max(0, whole - deal.account.held.minor), terms.currency)

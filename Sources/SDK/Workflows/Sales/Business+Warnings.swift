@@ -43,7 +43,11 @@ extension Business {
             warnings.sentences.append(
                 Phrase("The invoices do not match the agreed terms and the energy."))
         }
-        if try await hasLostDevices(deal) { warnings.sentences.append(Self.lostDevices) }
+        if deal.isNegotiating || deal.stage == .agreed,
+            try await forwardState(of: deal)?.hasLostDevices == true
+        {
+            warnings.sentences.append(Self.lostDevices)
+        }
         if account == deal.buyer, let invoice = deal.account.payable.last {
             warnings.sentences += try await paymentWarnings(invoice, seller)
         }
@@ -52,18 +56,6 @@ extension Business {
 
     static var lostDevices: Phrase {
         Phrase("The devices of this sale are sold or closed. They deliver no later energy.")
-    }
-
-    /// Whether a running forward sale has no device left that could generate.
-    func hasLostDevices(_ deal: Deal) async throws -> Bool {
-        guard deal.stage == .agreed, let state = try await forwardState(of: deal),
-            state.reservation.end > now, state.open.count == 0, state.isDelivering
-        else { return false }
-        for batch in Array(state.given.devices).batched(upTo: V1.pageLimit) {
-            let devices: [DeviceID: V1.Device] = try await client.devices(batch)
-            if devices.values.contains(where: { $0.status == .active }) { return false }
-        }
-        return true
     }
 
     private func certificateWarnings(about deal: Deal) async throws -> SaleWarnings {

@@ -32,8 +32,11 @@ extension V1 {
         package let owner: AccountID
         package let promised: Bool
         package var suspended: Bool?
+        package var closed: Bool?
 
-        package var canBeCommitted: Bool { !given && !promised && suspended != true }
+        package var canBeCommitted: Bool {
+            !given && !promised && suspended != true && closed != true
+        }
     }
 
     /// The energy that a reservation received in one month.
