@@ -136,10 +136,15 @@ struct DeviceView {
 
     private var scheduled: HTML {
         guard let next = model.scheduled else { return .empty }
+        // The device's own midnight can lie in the UTC day before.
+        let following: CivilDay = .init(
+            Timestamp(next.effective.rawValue + Timestamp.secondsPerDay))
+        let midnight: UInt64 = device.details?.solarStart(of: following.start.rawValue) ?? .max
+        let isEve: Bool = midnight <= next.effective.rawValue + 4 * 3_600
         let text = tr(
             "A change takes effect on {day}. The capacity will then be {capacity} kW.",
             [
-                "day": CivilDay(next.effective),
+                "day": isEve ? following : CivilDay(next.effective),
                 "capacity": PhraseValue.number(next.capacityWatts.thousandth),
             ])
         return .notice(text, .neutral)
@@ -162,7 +167,7 @@ struct DeviceView {
     private var weakMonths: HTML {
         let lines = model.months.compactMap { month -> HTML? in
             guard month.month < CivilMonth(model.now), let least = month.expectedFromWattHours,
-                month.wattHours < least
+                month.wattHours < least, !month.isOnlyTouched
             else { return nil }
             return tr(
                 "{month}: {amount} kWh, expected at least {least} kWh",
@@ -180,5 +185,13 @@ struct DeviceView {
             <p>\(tr("Are all readings here? If so, check the panels."))</p></details>
 
             """
+    }
+}
+
+extension V1.DeviceMonth {
+    /// Whether it has only the hours by which a neighbouring month's local day crosses into it.
+    fileprivate var isOnlyTouched: Bool {
+        let days: [Int] = dayWattHours.indices.filter { dayWattHours[$0] > 0 }
+        return days == [0] || days == [Int(month.dayCount) - 1]
     }
 }

@@ -7,6 +7,7 @@ import Localization
 import Markup
 import PortalAutomation
 import PortalCore
+import PortalImports
 import PortalKit
 import Primitives
 import Wire
@@ -30,8 +31,33 @@ struct RecallPage: VisitorPage {
     }
 
     func open(_ form: FileForm) async throws -> PortalAnswer {
-        try await perform(
-            form, at: .recalls, next: { $1.map { .recall($0) } }, again: { try await list($0) })
+        var local: FileForm = form
+        for field in [RequestField.from, .until] {
+            guard let time = try await midnight(of: field, in: form.values) else { continue }
+            local.values.set([time.description], as: field.rawValue)
+        }
+        return try await perform(local, at: .recalls, next: { $1.map { .recall($0) } }) { state in
+            var typed: FormState = state
+            for field in [RequestField.from, .until] {
+                typed.values.set(form.values.all(field.rawValue), as: field.rawValue)
+            }
+            return try await list(typed)
+        }
+    }
+
+    /// A recall has one period, and takes the readings that start in it. The earliest midnight of
+    /// its devices thus selects the same day of each. A sample of them shows their zones.
+    private func midnight(of field: RequestField, in values: FormValues) async throws -> Timestamp?
+    {
+        let text: String = values[field.rawValue]
+        guard let typed = Moment(argument: text)?.timestamp,
+            let named = DeviceRanges(fleet: values[RequestField.devices.rawValue])
+        else { return nil }
+        var times: [Timestamp] = []
+        for device in try await client.devices(Array(named.devices.prefix(20))).values {
+            times.append(try await LocalZone.start(typed: text, as: typed, at: device, client))
+        }
+        return times.min()
     }
 
     func page(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {

@@ -99,8 +99,8 @@ struct RecallView {
             tr("The recall"),
             .facts([
                 (tr("Devices"), HTML(recall.devices.text)),
-                (tr("From"), first.start.map { .date($0) } ?? tr("Their first reading")),
-                (tr("Until"), first.end.map { .date($0) } ?? .empty),
+                (tr("From"), first.start.map { .time($0) } ?? tr("Their first reading")),
+                (tr("Until"), first.end.map { .time($0) } ?? .empty),
                 (tr("Opened"), .date(first.opened)),
                 (tr("Confirmed by"), first.confirmer.map { .account($0, names) } ?? .empty),
                 (tr("Appealed by"), recall.pending.appellant.map { .account($0, names) } ?? .empty),
