@@ -3,6 +3,7 @@
 import importlib
 import io
 import json
+import pkgutil
 import time
 
 import jsonschema
@@ -60,6 +61,13 @@ class TokenClient(PortalNetwork):
         public = json.loads(self.network.get("/openapi.json", self.network.public)[1])
         added = [item for path, item in self.document["paths"].items() if path not in public["paths"]]
         self.assertEqual([one["security"] for item in added for one in item.values()], [[{"token": []}]] * 75)
+
+    def test_every_generated_module_can_be_imported(self):
+        package = importlib.import_module("token_client")
+        names = [module.name for module in pkgutil.walk_packages(package.__path__, "token_client.")]
+        self.assertIn("token_client.api.tokens.plan_claim", names)
+        for name in names:
+            importlib.import_module(name)
 
     def test_from_registration_to_redemption(self):
         account, models = self.sign_up("ada"), self.models

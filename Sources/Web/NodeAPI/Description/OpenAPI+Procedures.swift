@@ -70,8 +70,12 @@ extension OpenAPI {
                     ($0, ClaimOperation.uploads.contains($0) ? .file : .text($1))
                 }))
         let claim: Shape = .open("The claim with its stage and plan.")
+        // Without any optional parameter, openapi-python-client writes modules that fail to import.
+        let key: CanonicalJSON = parameter(
+            "Idempotency-Key", in: "header", .text("Not needed: a repetition never redeems twice."),
+            isRequired: false)
         return TokenOperation(
-            id: "\(step)Claim", summary: step.summary, parameters: [actingAccount],
+            id: "\(step)Claim", summary: step.summary, parameters: [actingAccount, key],
             body: ["application/json": fields, "multipart/form-data": withFiles],
             responses: [
                 "200": response("The step is done.", claim),

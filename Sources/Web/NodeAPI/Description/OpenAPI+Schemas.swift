@@ -81,7 +81,7 @@ extension OpenAPI {
                 "^did:drec:[0-9a-f]{16}:[0-9]+$", example: "did:drec:0123456789abcdef:5")
         ]),
         "Read": Shape(ReadRecord.fields.type).with(claim),
-        "Holding": holding,
+        "Holding": holding.with(optional: ["refills": .list(Shape(RefillRecord.fields.type))]),
         "Provenance": holding.with([
             "truncated": .list(.text("The name of a list that was truncated.")),
             "statusKilowattHours": Shape.object([:]).with(
