@@ -1,5 +1,6 @@
 """Both of the manual's ways to replace a vote key, up to the start of the service."""
 
+import json
 import shutil
 
 import pytest
@@ -70,10 +71,14 @@ def test_a_second_node_takes_the_seat_and_moves_into_the_service():
 
     places = {"/backup/": f"{network.folder}/", "/media/keys": network.folder / "keys"}
     second.drec(manual(PAGE, "node backup", places))
-    for name in "node", "node-new":
-        shutil.rmtree(south.home / name)
+    (south.home / "node").rename(south.home / "node-old")
+    shutil.rmtree(south.home / "node-new")
     for name in "vote.key", "tls.key":
         (south.home / "new" / name).replace(south.home / "member/keys" / name)
     second.drec(manual(PAGE, "node restore", places))
-    south.authority.port = second.port
+    old, new = (json.loads((south.home / name / "node.json").read_text()) for name in ("node-old", "node"))
+    new["node"].update({name: old["node"][name] for name in ("peer", "public", "member")})
+    (south.home / "node/node.json").write_text(json.dumps(new))
+    for name in "documents.sqlite", "registry.sqlite":
+        shutil.copy(south.home / "node-old" / name, south.home / "node")
     resume(network, south)

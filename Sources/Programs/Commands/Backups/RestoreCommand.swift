@@ -121,6 +121,7 @@ struct RestoreCommand: AsyncParsableCommand {
         guard manifest.authorities == 1 else { return [first, start + " --resume-signing"] }
         return [
             "It is the only authority, so everything after block \(manifest.height) is lost.",
+            "Start its observers first: it takes later blocks from any that has them.",
             first,
             start + " --resume-signing --give-up-lost-blocks",
         ]
