@@ -68,11 +68,25 @@ class AttestedTests(TodaysStanding):
         assert_cancelled(old, 1_100)
 
         issue(START, NEXT, 1_300_000, "--corrects", first)
-        issue(NEXT, NEXT + datetime.timedelta(20), 900_000)
-        self.assertHas(self.today(new), standing="outOfDate", replacedSinceKilowattHours=700, faultyKilowattHours=0)
-        self.assertEqual(self.shown_today(page, new), "outOfDate")
-        fresh = self.network.get(f"/v1/drecs/DREC{project}-{START.year}-1..2000/proof")[1]
-        assert_cancelled(self.write("fresh.json", fresh.decode()), 0)
+        later = NEXT + datetime.timedelta(20)
+        filling = issue(NEXT, later, 900_000)
+
+        def assert_replaced(file, amount):
+            today = self.today(file)
+            self.assertHas(today, standing="outOfDate", replacedSinceKilowattHours=amount, faultyKilowattHours=0)
+            self.assertEqual(self.shown_today(page, file), "outOfDate")
+
+        def fresh_proof(depth):
+            proof = self.network.get(f"/v1/drecs/DREC{project}-{START.year}-1..2000/proof?depth={depth}")[1]
+            file = self.write(f"{depth}.json", proof.decode())
+            assert_cancelled(file, 0)
+            return file
+
+        assert_replaced(new, 1_100)
+        renewed = fresh_proof("holdings")
+        issue(NEXT, later, 950_000, "--corrects", filling)
+        assert_replaced(renewed, 700)
+        fresh_proof("readings")
 
 
 class BadNewsTests(TodaysStanding):
@@ -264,6 +278,14 @@ class BadNewsTests(TodaysStanding):
         for path, limits in (f"/v1/devices/{self.real}", 1), (f"/v1/accounts/{self.holder}", 0):
             result = self.drec("verify", fetch(path), *genesis, *online, "--json", says="no node was asked")
             self.assertEqual(len(json.loads(result.stdout)["statement"]["limits"]), limits)
+
+    def test_a_recall_in_the_browser_starts_at_the_devices_midnight(self):
+        self.sell()
+        form = {"do": "recall-open", "devices": self.ghost, "from": START, "until": START + datetime.timedelta(1)}
+        status, headers, _ = self.member("judge", self.opener).ask("POST", "/my/recalls", {**form, "note": "Fake"})
+        self.assertEqual(status, 303, headers)
+        [recall] = self.get(f"/v1/recalls?producer={self.producer}")["items"]
+        self.assertEqual(recall["start"], f"{START - datetime.timedelta(1)}T21:00:00Z")
 
     def test_a_node_without_a_block_for_a_day_is_not_believed(self):
         self.sell()

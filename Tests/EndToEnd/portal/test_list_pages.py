@@ -132,7 +132,7 @@ class ListTests(RunningNetwork):
                         "waitingWattHours", "grade", "recall", "replacedBy", "panelWatts",
                         "approvedWatts", "pausedByRecall", "formerReviewer", "declaration", "allowanceWattHours",
                         "facilities", "approvalEndedByEntry", "formerSponsor", "sponsorChanged", "earlierCoverage",
-                        "earlierReview")
+                        "earlierReview", "refills")
             empty |= {column: "" for column in optional if column in rows[0]}
             for row, item in zip(rows[1:], items):
                 # A project's series are one cell, which keeps its released text.

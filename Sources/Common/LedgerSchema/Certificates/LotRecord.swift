@@ -12,6 +12,8 @@ package struct LotRecord: Sendable {
     package let entry: LogIndex
     /// The facts that the rest of the state adds to its status, such as frozen energy.
     package var findings: [Standing.Fact] = []
+    /// Only the holding of a range has them.
+    package var refills: [RefillRecord] = []
     /// Of its pool; nil until it is looked up.
     package var grade: ProtoGrade?
     /// The recall that marked it. The findings say whether the mark counts.

@@ -12,6 +12,7 @@ package struct RedemptionRecord: Sendable {
     package let value: ProtoRedemptionValue
     /// The facts that the state adds to the redemption, such as energy that was frozen since.
     package var findings: [DRECRange: [Standing.Fact]] = [:]
+    package var refills: [RefillRecord] = []
     /// The redeemer's legal name or id, if that is not the beneficiary.
     package var agent: String?
     /// The replaced claims that have counted it, from its own to the last before the current one.
@@ -103,6 +104,11 @@ extension RedemptionRecord: NumberedItem {
             "hasMoreClaimIds", "More readings", Kind.flag.later { !$0 },
             about: "The provenance of its ranges has the others."
         ) { $0.readings.count > readingLimit }
+        Field(
+            "refills", "Other readings since the issue",
+            Kind.list(.record(RefillRecord.fields)).later { $0.isEmpty },
+            about: "Attested D-RECs that were corrected or filled with other energy."
+        ) { $0.refills }
     }
 
     private static let restatement = Fields<ProtoClaimValue>("Restatement") {
@@ -169,6 +175,7 @@ extension RedemptionRecord: NumberedItem {
             record.findings[range] = try records.findings(
                 about: LotRecord(
                     range: range, owner: AccountID(value.account), status: .redeemed, entry: entry))
+            record.refills += try records.refills(in: range)
         }
         return record
     }

@@ -140,6 +140,7 @@ package protocol RecordReader {
     func project(_ id: PoolID) throws -> PoolRecord?
     /// The facts about a lot beyond its status.
     func findings(about lot: LotRecord) throws -> [Standing.Fact]
+    func refills(in range: DRECRange) throws -> [RefillRecord]
     /// The D-RECs that an entry retired because their registry had; nil if there are none.
     func registryRetirement(at entry: LogIndex) throws -> RetirementRecord?
 

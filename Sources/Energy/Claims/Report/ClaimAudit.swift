@@ -17,8 +17,6 @@ package struct ClaimAudit {
     private var hashes: [UInt8]
     private var currentAt: UInt64?
     private var provedFaults: [DRECRange] = []
-    /// After a run, the D-RECs in which other energy had replaced the first.
-    package private(set) var replaced: [DRECRange] = []
     private var heads: [(height: UInt64, time: Timestamp)] = []
 
     /// - Throws: ``ClaimFailure``, and the reader's errors.
@@ -104,9 +102,7 @@ package struct ClaimAudit {
             throw repeated
         }
         lastRange = statement.ranges.last
-        let parts: [Standing.Part] = statement.standing.flatMap(\.parts)
-        provedFaults += parts.filter(\.verdict.isFault).map(\.range)
-        replaced += parts.filter { $0.notes.contains(.replaced) }.map(\.range)
+        provedFaults += statement.standing.flatMap(\.parts).filter(\.verdict.isFault).map(\.range)
         used.formUnion(statement.sources.map(\.device))
         return try tally.add(statement, devices)
     }

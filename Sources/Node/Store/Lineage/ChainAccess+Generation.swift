@@ -72,16 +72,32 @@ extension ChainAccess {
 
     // MARK: Evidence that took the place of other evidence
 
+    func evidenceHistory(of range: DRECRange) throws -> [Standing.Fact] {
+        try laterIssues(in: range).compactMap { issue in issue.note.map { .note($0, issue.range) } }
+    }
+
+    /// Without the energy whose own readings were restored.
+    func refills(in range: DRECRange) throws -> [RefillRecord] {
+        guard try isAttested(range.series) else { return [] }
+        return try laterIssues(in: range).filter { $0.note != .restored }.compactMap { issue in
+            try transaction(at: issue.entry).map {
+                RefillRecord(range: issue.range, block: $0.height)
+            }
+        }
+    }
+
+    private typealias LaterIssue = (range: DRECRange, entry: LogIndex, note: Standing.Note?)
+
     /// Compares the evidence that backs attested energy now with the evidence that first placed it.
     /// It takes a few look-ups per verification, however many readings each has.
-    func evidenceHistory(of range: DRECRange) throws -> [Standing.Fact] {
+    private func laterIssues(in range: DRECRange) throws -> [LaterIssue] {
         let series = range.series
         let statement = try db.cachedStatement(
             sql: """
                 SELECT offset, entry, verification, length \(ChainAccess.standing)
                 ORDER BY offset LIMIT 1
                 """)
-        var facts: [Standing.Fact] = []
+        var found: [LaterIssue] = []
         var rest = range.energy
         while !rest.isEmpty {
             statement.setUncheckedArguments(ChainAccess.arguments(series, rest))
@@ -101,14 +117,14 @@ extension ChainAccess {
                 rest.upperBound, leaf.key.word2 + segment.length,
                 place.map { $0.offset + $0.length } ?? unsigned(row[0]) + unsigned(row[3]))
             guard start < end else { break }
-            if segment.entry != issue, let part = DRECRange(series: series, touching: start..<end),
-                let note = try note(on: entry, replacingIssue: LogIndex(segment.entry))
-            {
-                facts.append(.note(note, part))
+            if segment.entry != issue, let part = DRECRange(series: series, touching: start..<end) {
+                let kind: Standing.Note? = try note(
+                    on: entry, replacingIssue: LogIndex(segment.entry))
+                found.append((part, LogIndex(issue), kind))
             }
             rest = end..<rest.upperBound
         }
-        return facts
+        return found
     }
 
     /// Nil if the first issue is older than the history that this node holds.

@@ -62,11 +62,11 @@ extension ChainAccess {
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
     package func lots(holding range: DRECRange, at time: Timestamp) throws -> [LotRecord]? {
-        let reader: StandingReader = .init(self, at: time)
-        guard var found = try lots(holding: range).map(reader.assessed) else { return nil }
-        for index in found.indices where found[index].status != .redeemed {
+        guard let held = try lots(holding: range) else { return nil }
+        var found: [LotRecord] = try StandingReader(self, at: time).assessed(held)
+        for index in found.indices where found[index].grade == .attested {
             guard let part = found[index].range.intersection(range) else { continue }
-            found[index].findings += try reader.replacedEnergy(in: part)
+            found[index].refills = try refills(in: part)
         }
         return found
     }

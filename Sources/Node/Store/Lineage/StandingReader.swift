@@ -69,8 +69,6 @@ final class StandingReader {
                     value.issued > 0 ? .note(.registryNumber, run) : .verdict(.requested, run))
             }
         }
-        // A report is checked against its redemptions, so these show when their energy changed.
-        if lot.status == .redeemed { facts += try replacedEnergy(in: range) }
         if try isWithdrawn(lot) { facts.append(.verdict(.withdrawn, range)) }
         if try isExpired(lot) { facts.append(.note(.offerExpired, range)) }
         if lot.status == .listed, try access.value(for: .sale(lot.entry)) != nil {
@@ -80,15 +78,6 @@ final class StandingReader {
             facts.append(.note(.holderSuspended, range))
         }
         return facts
-    }
-
-    /// The notes on attested D-RECs that other energy has filled. It takes a few look-ups for each
-    /// of their verifications.
-    func replacedEnergy(in range: DRECRange) throws -> [Standing.Fact] {
-        guard try series(range.series).grade == .attested else { return [] }
-        return try access.evidenceHistory(of: range).filter {
-            if case .note(.replaced, _) = $0 { true } else { false }
-        }
     }
 
     /// The same run with the facts about all of its D-RECs.

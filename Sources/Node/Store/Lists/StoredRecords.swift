@@ -83,6 +83,10 @@ package struct StoredRecords: RecordReader {
 
     package func project(_ id: PoolID) throws -> PoolRecord? { try access.project(id) }
 
+    package func refills(in range: DRECRange) throws -> [RefillRecord] {
+        try access.refills(in: range)
+    }
+
     package func findings(about lot: LotRecord) throws -> [Standing.Fact] {
         try standing.findings(about: lot)
     }

@@ -48,8 +48,6 @@ extension TodaysStanding {
                 faults.filter(\.isRecalled) + faults.filter { !$0.isRecalled }
             leftOut = ordered.map(\.range).first(kilowattHours: amount).merged
         }
-        self.init(
-            report, redemptions, leftOut: leftOut,
-            replaced: try folder.load(ClaimFolder.replacedName) ?? [])
+        self.init(report, redemptions, leftOut: leftOut)
     }
 }

@@ -33,12 +33,13 @@ struct StandingCheck {
             certificates += try await client.all(.certificates(series: series))
         }
         standing = TodaysStanding(
-            statement, parts, lots: try await client.lots(in: ranges), certificates: certificates)
+            statement, parts, lots: try await client.lots(in: ranges), certificates: certificates,
+            refills: try await client.refills(near: ranges), block: height)
         recalls = try await client.recalls(of: parts).map(\.entry)
     }
 
     init(
-        _ report: ClaimReport, leftOut: [DRECRange], replaced: [DRECRange], at url: String?,
+        _ report: ClaimReport, leftOut: [DRECRange], at url: String?,
         genesis: [UInt8]
     )
         async throws
@@ -50,7 +51,7 @@ struct StandingCheck {
         for one in report.redemptions {
             redemptions.append(try await client.get(.redemption(LogIndex(one.entry))))
         }
-        standing = TodaysStanding(report, redemptions, leftOut: leftOut, replaced: replaced)
+        standing = TodaysStanding(report, redemptions, leftOut: leftOut)
         guard standing?.verdict != .valid else { return }
         recalls = try await client.recalls(of: redemptions.flatMap(\.parts)).map(\.entry)
     }

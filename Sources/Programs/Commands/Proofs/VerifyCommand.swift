@@ -67,15 +67,13 @@ struct VerifyCommand: AsyncParsableCommand {
         let founding = try KeyFile.readStart(of: genesis, count: FoundingDocument.byteLimit + 1)
         guard !bytes.starts(with: "PK".utf8) else {
             var leftOut: [DRECRange] = []
-            var replaced: [DRECRange] = []
             let result = ReportCheck.verify(file, genesis: founding, demands: demands) {
                 leftOut = $0
-                replaced = $1
             }
             var today: StandingCheck?
             if case .success(let report) = result {
                 today = try await StandingCheck(
-                    report, leftOut: leftOut, replaced: replaced, at: online, genesis: founding)
+                    report, leftOut: leftOut, at: online, genesis: founding)
             }
             if json {
                 Output.json(try today?.added(to: result.json()) ?? result.json())

@@ -152,6 +152,13 @@ extension NodeClient {
         return found
     }
 
+    /// Those that meet some ranges, and possibly others between them.
+    package func refills(near ranges: [DRECRange]) async throws -> [V1.Refill] {
+        var found: [V1.Refill] = []
+        try await forEachHolding(of: ranges) { holding, _ in found += holding.refills ?? [] }
+        return found
+    }
+
     /// The kWh that an entry transferred, redeemed or withdrew; 0 for other entries.
     package func kilowattHours(movedBy entry: LogIndex) async throws -> UInt64 {
         let ranges: [DRECRange] =

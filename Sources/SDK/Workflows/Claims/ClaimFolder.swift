@@ -49,7 +49,6 @@ package struct ClaimFolder: Codable, Sendable {
     package func reportWarnings() throws -> [Phrase] { try load(Self.warningsName) ?? [] }
 
     static let warningsName: String = "warnings.json"
-    package static let replacedName: String = "replaced.json"
     /// The claim as it was before the latest file was added. A portal plans that file repeatedly.
     package static let addedToName: String = "added-to.json"
     package static let leftOutName: String = "left-out.json"

@@ -112,9 +112,6 @@ extension ClaimSteps {
         }
         try writer.finish()
         if report.leftOut > 0 { try folder.save(audit.leftOut.merged, as: ClaimFolder.leftOutName) }
-        if !audit.replaced.isEmpty {
-            try folder.save(audit.replaced.merged, as: ClaimFolder.replacedName)
-        }
         return report
     }
 

@@ -6,11 +6,10 @@ package import Verifier
 
 /// Verifies a report's ZIP file offline.
 package enum ReportCheck {
-    /// - Parameter shown: gets the D-RECs that the report does not count, and those whose energy was
-    ///   already replaced.
+    /// - Parameter leftOut: gets the D-RECs that the report does not count.
     package static func verify(
         _ path: String, genesis: [UInt8], demands: ProofCheck.Demands,
-        shown: (_ leftOut: [DRECRange], _ replaced: [DRECRange]) -> Void = { _, _ in }
+        leftOut: ([DRECRange]) -> Void = { _ in }
     )
         -> Result<ClaimReport, ClaimFailure>
     {
@@ -30,7 +29,7 @@ package enum ReportCheck {
                     changed.insert(name)
                 }
             }
-            shown(audit.leftOut.merged, audit.replaced.merged)
+            leftOut(audit.leftOut.merged)
             let wrong: String? = ReportFiles.computed.first {
                 changed.contains($0) || lengths[$0, default: 0] != outputs.byteCount(of: $0)
             }

@@ -23,7 +23,7 @@ package struct TodaysStanding: Sendable {
     package let doubted: UInt64
     /// Named by a recall that no second reviewer has confirmed.
     package let questioned: UInt64
-    /// Corrected away since the file was made, and filled with other energy.
+    /// Backed by other readings than when the file was made.
     package let replaced: UInt64
     /// These four count what happened after a proof was made.
     package private(set) var redeemed: UInt64 = 0
@@ -38,8 +38,10 @@ package struct TodaysStanding: Sendable {
 
     /// - Parameters:
     ///   - leftOut: the D-RECs that the file does not count, merged.
-    ///   - known: those whose energy it shows as replaced, merged.
-    private init(_ parts: [Standing.Part], leftOut: [DRECRange], replaced known: [DRECRange]) {
+    ///   - refills: they count if they came after the file's `block`.
+    private init(
+        _ parts: [Standing.Part], leftOut: [DRECRange], refills: [V1.Refill], block: UInt64
+    ) {
         func counted(where test: (Standing.Part) -> Bool) -> UInt64 {
             parts.filter(test).map(\.range).merged.subtracting(leftOut).kilowattHours
         }
@@ -49,7 +51,8 @@ package struct TodaysStanding: Sendable {
         doubted = counted { $0.verdict == .doubted && !$0.isRecalled }
         questioned = counted { !$0.verdict.isFault && $0.notes.contains(.recallProposed) }
         replaced =
-            parts.filter(\.isRefilled).map(\.range).merged.subtracting(leftOut).subtracting(known)
+            parts.filter { !$0.verdict.isFault }.map(\.range).merged.subtracting(leftOut)
+            .intersecting(refills.filter { $0.block.rawValue > block }.map(\.range).merged)
             .kilowattHours
         hasNewFault = recalled + void > 0
     }
@@ -57,10 +60,11 @@ package struct TodaysStanding: Sendable {
     /// Compares a proof with today's parts, lots and registry certificates of its D-RECs.
     package init(
         _ statement: ProofStatement, _ parts: [Standing.Part],
-        lots: [(part: DRECRange, lot: V1.HeldLot)], certificates: [V1.Certificate]
+        lots: [(part: DRECRange, lot: V1.HeldLot)], certificates: [V1.Certificate],
+        refills: [V1.Refill], block: UInt64
     ) {
         let shown: [Standing.Part] = statement.standing.flatMap(\.parts)
-        self.init(parts, leftOut: [], replaced: shown.filter(\.isRefilled).map(\.range).merged)
+        self.init(parts, leftOut: [], refills: refills, block: block)
         func added(where test: (Standing.Part) -> Bool) -> UInt64 {
             let known: [DRECRange] = shown.filter(test).map(\.range).merged
             return parts.filter(test).map(\.range).merged.subtracting(known).kilowattHours
@@ -82,11 +86,10 @@ package struct TodaysStanding: Sendable {
         }
     }
 
-    package init(
-        _ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange],
-        replaced: [DRECRange]
-    ) {
-        self.init(redemptions.flatMap(\.parts), leftOut: leftOut, replaced: replaced)
+    package init(_ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange]) {
+        self.init(
+            redemptions.flatMap(\.parts), leftOut: leftOut,
+            refills: redemptions.flatMap { $0.refills ?? [] }, block: report.lastBlock)
         isRestated = redemptions.compactMap(\.restatements).joined().contains {
             $0.claim.hex == report.claim
         }
@@ -148,7 +151,10 @@ package struct TodaysStanding: Sendable {
             (recalled, Phrase("{amount} kWh recalled", ["amount": recalled])),
             (void, Phrase("{amount} kWh frozen or withdrawn", ["amount": void])),
             (inDoubt, Phrase("{amount} kWh doubted", ["amount": inDoubt])),
-            (replaced, Phrase("{amount} kWh replaced by other energy", ["amount": replaced])),
+            (
+                replaced,
+                Phrase("{amount} kWh with other readings since a correction", ["amount": replaced])
+            ),
             (redeemed, Phrase("{amount} kWh since redeemed", ["amount": redeemed])),
             (writtenOff, Phrase("{amount} kWh since written off", ["amount": writtenOff])),
             (transferred, Phrase("{amount} kWh since transferred", ["amount": transferred])),
@@ -159,7 +165,6 @@ package struct TodaysStanding: Sendable {
 }
 
 extension Standing.Part {
-    fileprivate var isRefilled: Bool { notes.contains(.replaced) && !verdict.isFault }
     fileprivate var isVoid: Bool { verdict.isFault && !isRecalled && verdict != .doubted }
 }
 

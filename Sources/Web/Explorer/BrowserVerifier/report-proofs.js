@@ -180,7 +180,7 @@ export class ProofParts {
     const series = `DREC${replay.ranges[0].project}-${replay.ranges[0].vintage}`;
     const valid = standingPartsOf(replay).parts.filter(({ verdict }) => !FAULTS.includes(verdict))
       .flatMap((part) => this.#withoutDoubted(part.range).map((range) => ({ ...part, range })));
-    for (const { range, notes } of valid) this.counted.push({ range, notes });
+    for (const { range } of valid) this.counted.push({ range });
     const placementsOf = spansMeeting(replay.backed);
     return meetings(valid, replay.holdings).flatMap(({ one: { notes }, other: lot, range }) => {
       const energy = spanOf(range);

@@ -71,14 +71,21 @@ function isVoid(part) {
 }
 
 /**
- * The kWh that were corrected away and filled with other energy after the file was made.
- * @type {(parts: TodaysPart[], shown: {range: object, notes: string[]}[]) => number}
+ * The kWh that got other readings after the file's block.
+ * @type {(parts: TodaysPart[], inReport: object[] | null, refills: object[], block: number)
+ *   => number}
  */
-function replacedEnergy(parts, shown) {
-  const refilled = parts.filter(({ notes, standing }) =>
-    notes.includes("replaced") && !FAULTS.includes(standing));
-  return metEnergy(meetings(withParsedRanges(refilled),
-    shown.filter(({ notes }) => !notes.includes("replaced"))));
+function replacedEnergy(parts, inReport, refills, block) {
+  const later = [];
+  // Two refills can share a D-REC, which counts once.
+  for (const { range } of withParsedRanges(refills.filter((refill) => refill.block > block))) {
+    const last = later.at(-1)?.range;
+    if (!last || isBefore(last, range)) later.push({ range });
+    else if (range.last > last.last) last.last = range.last;
+  }
+  const good = withParsedRanges(parts.filter(({ standing }) => !FAULTS.includes(standing)));
+  const met = meetings(good, later);
+  return metEnergy(inReport ? meetings(met, inReport) : met);
 }
 
 /**
@@ -157,7 +164,7 @@ function todaysVerdict(parts, inReport, isRestated, changes, replaced) {
     [recalled, tr("{amount} kWh recalled", { amount: recalled })],
     [voided, tr("{amount} kWh frozen or withdrawn", { amount: voided })],
     [doubted, tr("{amount} kWh doubted", { amount: doubted })],
-    [replaced, tr("{amount} kWh replaced by other energy", { amount: replaced })],
+    [replaced, tr("{amount} kWh with other readings since a correction", { amount: replaced })],
     [redeemed, tr("{amount} kWh since redeemed", { amount: redeemed })],
     [writtenOff, tr("{amount} kWh since written off", { amount: writtenOff })],
     [transferred, tr("{amount} kWh since transferred", { amount: transferred })],
@@ -165,7 +172,7 @@ function todaysVerdict(parts, inReport, isRestated, changes, replaced) {
   ].filter(([amount]) => amount > 0).map(([, label]) => label);
   const advice = !changes ? tr("Do not accept its figures. Ask for a renewed report.")
     : isFaulty ? tr("Do not buy or count this energy.")
-      : tr("The file shows an earlier owner or use. Ask for a new proof.");
+      : tr("The file shows an earlier state. Ask for a new proof.");
   if (isRestated && !isFaulty) {
     return ["outOfDate", tr("Out of date: a newer report has replaced it"), advice];
   }
@@ -217,26 +224,30 @@ function comparison(parts, inReport) {
 async function askForVerdict({ statement, levels, report, counted }, network) {
   const status = await askNode("/v1/status");
   // An earlier state would look like a later change, and a node that is cut off stays ready.
-  const isBehind = status.height < (statement ? levels.current.height : report.lastBlock)
+  const block = statement ? levels.current.height : report.lastBlock;
+  const isBehind = status.height < block
     || Date.now() - Date.parse(status.headTime) > DAY_MILLISECONDS;
   if (status.network.hash !== network || !status.ready || isBehind) throw new NodeCannotTell();
   const parts = [];
   const lots = [];
+  const refills = [];
   let isRestated = false;
   for (const range of statement?.ranges ?? []) {
     for (const holding of await todaysHoldings(range)) {
       parts.push(holding.standingParts);
       lots.push(holding.lots);
+      refills.push(holding.refills ?? []);
     }
   }
   for (const { entry } of report?.redemptions ?? []) {
     const redemption = await askNode(`/v1/redemptions/${entry}`);
     parts.push(redemption.standingParts);
+    refills.push(redemption.refills ?? []);
     isRestated ||= (redemption.restatements ?? []).some(({ claim }) => claim === report.claim);
   }
   const all = parts.flat();
   const changes = statement ? await changesSince(statement, all, lots.flat()) : null;
-  const replaced = replacedEnergy(all, counted ?? withParsedRanges(statement.standingParts));
+  const replaced = replacedEnergy(all, counted, refills.flat(), block);
   const [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes, replaced);
   const isQuestioned = verdict !== "valid" && all.some((part) =>
     FAULTS.includes(part.standing) || part.notes.includes("recallProposed"));

@@ -15,6 +15,9 @@ extension CanonicalJSON {
                 range.parts(of: lots).map { CanonicalJSON($0.lot).with(["part": .id($0.part)]) }),
         ]
         self = with(standing ?? Standing(of: range, in: lots))
+        let refills: [RefillRecord] = lots.flatMap(\.refills)
+        guard !refills.isEmpty else { return }
+        self = with(["refills": .array(refills.map { CanonicalJSON($0, as: RefillRecord.fields) })])
     }
 
     private func with(_ standing: Standing) -> CanonicalJSON {

@@ -70,6 +70,13 @@ extension V1 {
         package let range: DRECRange
         package let standing: Standing.Verdict?
         let standingParts: [Standing.Part]?
+        package var refills: [Refill]?
+    }
+
+    /// Attested D-RECs that got other readings in a block.
+    package struct Refill: Response {
+        package let block: Height
+        package let range: DRECRange
     }
 
     /// The origin and history of a range.
@@ -173,6 +180,7 @@ extension V1 {
         package let purpose: String
         package let ranges: [DRECRange]
         package let restatements: [Restatement]?
+        package var refills: [Refill]?
         package let time: Timestamp
         package let transaction: Digest?
         let standing: Standing.Verdict?
