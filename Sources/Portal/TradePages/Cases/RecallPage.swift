@@ -36,13 +36,15 @@ struct RecallPage: VisitorPage {
             guard let time = try await midnight(of: field, in: form.values) else { continue }
             local.values.set([time.description], as: field.rawValue)
         }
-        return try await perform(local, at: .recalls, next: { $1.map { .recall($0) } }) { state in
+        func showAsTyped(_ state: FormState) async throws -> PortalAnswer {
             var typed: FormState = state
             for field in [RequestField.from, .until] {
                 typed.values.set(form.values.all(field.rawValue), as: field.rawValue)
             }
             return try await list(typed)
         }
+        return try await perform(
+            local, at: .recalls, next: { $1.map { .recall($0) } }, again: showAsTyped)
     }
 
     /// A recall has one period, and takes the readings that start in it. The earliest midnight of
