@@ -69,7 +69,12 @@ extension LedgerOracle {
         }
         let stored = all(.suspension, ProtoSuspensionValue.self) { $0.word0 == 1 }
             .filter { $0.value.lapses == 0 }
-        expect(Set(stored.map(\.key.word1)) == suspended, "other devices are suspended")
+        // A suspension waits in the proposal of a graver one, until that is confirmed or lapses.
+        let waiting = all(.proposal, ProtoProposalValue.self)
+            .filter { $0.value.status == .open && $0.value.hasReplaced }
+            .map(\.value.body.suspendDevice.device).filter { $0 != 0 }
+        expect(
+            Set(stored.map(\.key.word1) + waiting) == suspended, "other devices are suspended")
     }
 
     /// L56: a proposal's action counts with the approval that carries it out.
