@@ -277,6 +277,24 @@ struct EvidenceTests {
         #expect(try starts(["Lunas", "Gagal"], only: [("status", "lunas")]) == [2])
     }
 
+    @Test("A payment is read in its row's time zone, and a sales area is no time zone")
+    func paymentZones() throws {
+        func file(_ column: String, _ cells: String...) throws -> PaymentFile {
+            let rows = cells.enumerated().map { "kit\($0),2026-03-01 09:00,7,\($1)\n" }
+            let text = "device,paidAt,paidDays,\(column)\n" + rows.joined()
+            return try #require(
+                try PaymentFile(TableFile(bytes: Array(text.utf8)), ReadOptions()))
+        }
+        let zoned = try file("Time zone", "Africa/Nairobi", "-05:00", "", "EAT")
+        #expect(
+            zoned.payments.map(\.start.description) == [
+                "2026-03-01T06:00:00Z", "2026-03-01T14:00:00Z", "2026-03-01T09:00:00Z",
+            ])
+        #expect(zoned.ignoredColumns.isEmpty && zoned.rowCount == 1)
+        let areas = try file("Zone", "North", "Lake")
+        #expect(areas.payments.count == 2 && areas.ignoredColumns == ["Zone"])
+    }
+
     @Test("A copy or a running sum needs no question, unless it is a part or differs in any row")
     func repeatedColumns() throws {
         let sums = days(

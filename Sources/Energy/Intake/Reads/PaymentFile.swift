@@ -57,6 +57,7 @@ package struct PaymentFile: Sendable {
         try columns.findClient(options)
         guard columns.device != nil || options.deviceExternalID != nil else { throw .noDevice }
         try columns.findConditions(options)
+        columns.zone = PaymentFile.zoneColumn(under: header, in: rows)
         self.table = table
         let plain = RowReader(columns: columns, options: options, decimal: .plain, prepared: [:])
         reader = plain
@@ -69,7 +70,8 @@ package struct PaymentFile: Sendable {
             $0[$1] = $1.index(among: names)
         }
         let statuses: [Int] = PaymentStatus.columns(columns)
-        let used: [Int?] = Array(places.values) + statuses + [columns.device, columns.client]
+        let used: [Int?] =
+            Array(places.values) + statuses + [columns.device, columns.client, columns.zone]
         ignoredColumns = names.indices.filter {
             !used.contains($0) && !columns.isFiltered($0) && !names[$0].isEmpty
         }.map { header.fields[$0] }
@@ -77,9 +79,19 @@ package struct PaymentFile: Sendable {
         refuseConflicts()
     }
 
+    /// A column of that name can also hold sales areas, so it must name a time zone somewhere.
+    private static func zoneColumn(under header: TableRecord, in rows: [TableRecord]) -> Int? {
+        header.fields.indices.first { column in
+            ColumnName([header.fields[column]]).has(ColumnName.zone)
+                && rows.contains { Zone($0.text(column)) != nil }
+        }
+    }
+
     private mutating func read(
         _ rows: [TableRecord], arrived: Set<Int>, _ places: [PaymentField: Int], statuses: [Int]
     ) {
+        let zones: [String] = rows.map { reader.text(reader.columns.zone, $0) }
+        for name in Set(zones) { reader.zones[name] = try? Zone.named(name) }
         for row in rows {
             let isReversed: Bool =
                 !reader.text(places[.reversal], row).isEmpty
@@ -152,8 +164,9 @@ package struct PaymentFile: Sendable {
         let days: Int? = places[.days]
         let id: String = reader.text(places[.id], row)
         let device = try reader.device(of: row)
+        let zone: Zone = try reader.zone(of: row)
         let start = try reader.told(places[.time], row) { text throws(ValueProblem) in
-            try WrittenTime(text, order: reader.order).moment(in: reader.options.timeZone)
+            try WrittenTime(text, order: reader.order).moment(in: zone)
         }
         let count = try reader.told(days, row) { text throws(ValueProblem) -> UInt64 in
             if text.isEmpty { return PaymentFile.usualDays }
