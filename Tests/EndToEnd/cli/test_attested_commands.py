@@ -99,7 +99,9 @@ class AttestedCommandTests(AttestedNetwork):
             self.refused(*step, says="doubted")
         self.assertNotIn(f"EAC{series}", self.drec("eac", "due").stdout)
         self.drec("eac", "list", "--series", series, says="from a suspended device")
+        self.assertIn(device, self.suspended_devices())
         self.drec("device", "reinstate", device, *self.initiative)
+        self.assertNotIn(device, self.suspended_devices())
         for step in steps:
             self.drec(*step)
 
@@ -315,3 +317,7 @@ class AttestedCommandTests(AttestedNetwork):
         for count, says in ((3, "2 set, 0 unchanged"), (4, "1 set, 2 unchanged")):
             self.drec("yield", "import", self.write("yields.csv", "".join(lines[:count])), *self.initiative, says=says)
         self.assertEqual(len(self.get("/v1/yields?country=AFG")["items"][0]["monthFactorsPPM"]), 12)
+
+    def suspended_devices(self):
+        lines = self.drec("device", "list", "--limit", "200").stdout.splitlines()
+        return [line.split()[0] for line in lines if line.endswith("(suspended)")]

@@ -42,6 +42,7 @@ extension DeviceCommand {
             "\(item.id)  \(item.owner)  \(item.status)  \(item.country)  \(item.kind)  "
                 + "\(item.capacityWatts) W  \(item.wattHours) Wh in "
                 + item.readCount.counted("reading")
+                + (item.suspension == nil ? "" : "  (suspended)")
         }
 
         func list(of query: inout ListQuery<Item>) throws -> ListResource<V1.Device> {
