@@ -47,6 +47,16 @@ import Workflows
         { $1 }
     }
 
+    @Test("The history of a sale has the seller's days, also for the buyer's messages")
+    func historyDays() throws {
+        let inHawaii = invoice(terms.merging(["utcOffset": "-36000"]) { $1 })
+        let sale = try deal(
+            document(1, by: 3, terms), document(2, by: 2, inHawaii),
+            document(3, by: 3, ["type": "note"]))
+        #expect(sale.events.count >= 3)
+        #expect(Set(sale.events.map { sale.day(of: $0).text }) == ["2027-01-14"])
+    }
+
     @Test("A buyer cannot write the seller's receipt or credit note")
     func forgedMessages() throws {
         let (request, sent) = (

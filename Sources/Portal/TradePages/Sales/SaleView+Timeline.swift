@@ -23,7 +23,7 @@ extension SaleView {
         let thread: ThreadView = ThreadView(
             thread: deal.thread, names: model.names, author: model.account, path: model.path)
         let details: HTML = .sentences([link(event)] + event.details.map { HTML($0) })
-        let day: CivilDay = event.document?.day ?? deal.day(at: event.time)
+        let day: CivilDay = deal.day(of: event)
         return """
             <li>\(symbol(event.kind))<div class="grow"><b>\(HTML(event.title(by: name)))</b>\
             \(HTML.small(details))\(event.document.map(thread.body) ?? .empty)</div>\

@@ -139,6 +139,12 @@ package struct Deal: Sendable {
         CivilDay(time, utcOffset: account.utcOffset)
     }
 
+    /// A dated document keeps the day that it was written with, so that it agrees with the books.
+    package func day(of event: SaleEvent) -> CivilDay {
+        guard let document = event.document else { return day(at: event.time) }
+        return document.sale.utcOffset == nil ? day(at: document.header.time) : document.day
+    }
+
     package var invoices: [Invoice] { account.invoices }
     package var validInvoices: [Invoice] { invoices.filter { !$0.isCancelled } }
 
