@@ -36,7 +36,7 @@ extension HTML {
             paragraph(
                 tr(
                     """
-                    <b>It does not work yet:</b> too few members are online to confirm it. See \
+                    <b>It does not work yet:</b> the network has not confirmed it so far. See \
                     <a>its status</a>.
                     """,
                     link: .pendingTransaction($0)))

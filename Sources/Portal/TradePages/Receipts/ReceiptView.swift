@@ -80,8 +80,8 @@ enum ReceiptView {
         let state = tr("It is signed, but does not count until the network confirms it.")
         let advice = tr(
             """
-            Too few members are online to confirm it now. Do not do it again: this page will show \
-            the result, and you can close it meanwhile.
+            The network is busy, or too few members are online. Do not do it again: this page will \
+            show the result, and you can close it meanwhile.
             """)
         var page = card(Phrase("Received, not final"), .task(.clock, .waiting, state, advice))
         page.refresh = 3
