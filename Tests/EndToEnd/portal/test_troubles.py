@@ -125,6 +125,23 @@ def test_a_damaged_portal_is_named_and_the_backup_still_saves_the_chain(site):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("name", ["chain.sqlite", "registry.sqlite"])
+def test_a_backup_that_could_not_be_restored_names_the_damaged_file_and_saves_nothing(site, name):
+    site.node.stop()
+    path = f"{site.node.directory}/{name}"
+    with contextlib.closing(sqlite3.connect(path)) as database:
+        [(page,)] = database.execute("SELECT min(rootpage) FROM sqlite_master WHERE type = 'table' AND rootpage > 1")
+        [(size,)] = database.execute("PRAGMA page_size")
+    with open(path, "r+b") as file:
+        file.seek((page - 1) * size)
+        file.write(bytes(size))
+    backup = pathlib.Path(site.folder, "monday")
+    said = site.drec("node", "backup", str(backup), "--config", site.node.configuration, code=2)
+    assert f"{name} is damaged" in said.stderr
+    assert not backup.exists()
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["AMOUNT 1000", "Kisumu office"])
 def test_a_changed_byte_in_a_file_or_a_field_is_found_by_readers_and_backups(site, text):
     paper = pathlib.Path(site.folder, "a.pdf")

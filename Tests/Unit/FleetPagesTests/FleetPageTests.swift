@@ -93,6 +93,23 @@ struct FleetPageTests {
         expectTranslated { DeviceView(model: model).page }
     }
 
+    @Test("A device's page dates a change by its own day, and warns of no month it only touched")
+    func localDays() throws {
+        var model = DeviceModel(
+            now: FleetSamples.now, device: try FleetSamples.device(), roles: .all)
+        model.scheduled = try FleetSamples.device(["effective": "2026-07-31T21:00:00Z"])
+        #expect(DeviceView(model: model).page.text.contains("on 1 Aug 2026"))
+        for day in [0, 14, 30] {
+            let days: [CanonicalJSON] = (0..<31).map { $0 == day ? 3_000 : 0 }
+            let month: CanonicalJSON = [
+                "month": "2026-03", "wattHours": 3_000, "expectedFromWattHours": 900_000,
+                "dayWattHours": .array(days), "dayLimitWattHours": 1, "monthLimitWattHours": 1,
+            ]
+            model.months = [try month.decoded()]
+            #expect(DeviceView(model: model).page.text.contains("at least 900") == (day == 14))
+        }
+    }
+
     @Test("An ambiguous capacity is asked about, while degrees have only one meaning")
     func numbers() throws {
         let form = "externalId=R&countryCode=Kenya&commissioningDate=2024-01-01&offTaker=School&"

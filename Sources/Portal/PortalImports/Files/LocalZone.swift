@@ -2,7 +2,6 @@ package import Client
 import Intake
 import Ledger
 package import Primitives
-import Workflows
 
 /// Finds the devices' time zone for files and days that state none.
 package enum LocalZone {
@@ -18,7 +17,7 @@ package enum LocalZone {
         package let fitsReadings: Bool
     }
 
-    /// Nil if the file is read in its devices' zone, or if the file or a choice of UTC settles the zone.
+    /// Nil if the file is read in its devices' zone, or if it or a choice of UTC settles the zone.
     ///
     /// - Parameter chosen: the zone among the user's choices.
     static func proposal(for forecast: ReadForecast, chosen: String?, _ client: NodeClient)

@@ -100,8 +100,8 @@ struct NodeBackup {
         do { try copyDatabase(path) } catch {
             guard let fault = DatabaseCopy.damage(of: "\(data)/\(path)") else { throw error }
             throw ClientFailure.failed(
-                "\(path) is damaged (\(fault)), so nothing was saved: read 'drec help troubleshooting'"
-            )
+                "\(path) is damaged (\(fault)), so nothing was saved: "
+                    + "read 'drec help troubleshooting'")
         }
     }
 
