@@ -352,8 +352,8 @@ package.targets += [
         "PortalImports",
         uses: [
             "Client", "Connectors", "FairShares", "Intake", "Ledger", "LedgerSchema",
-            "Localization", "PortalCore", "Primitives", "Wire", grdb, logging, subprocess,
-            systemPackage,
+            "Localization", "PortalCore", "Primitives", "Wire", "Workflows", grdb, logging,
+            subprocess, systemPackage,
         ]),
     portal(
         "PortalAutomation",

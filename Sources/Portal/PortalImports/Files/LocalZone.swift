@@ -2,6 +2,7 @@ package import Client
 import Intake
 import Ledger
 package import Primitives
+import Workflows
 
 /// Finds the devices' time zone for files and days that state none.
 package enum LocalZone {
