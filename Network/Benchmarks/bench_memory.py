@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Prints a node's memory under a steady mixed load, to tell a cache from a leak.
+"""Prints memory, threads and open files of two nodes under a steady mixed load, to tell a cache from a leak.
 
 The load is on one authority with a portal: readings and transfers by token, previews, pages of the
-portal and of the public site, proofs and lists. Everything listens on 127.0.0.1.
+portal and of the public site, proofs and lists. An observer follows it. Everything listens on 127.0.0.1.
 """
 
 import argparse
@@ -23,16 +23,27 @@ START = datetime.datetime(2022, 1, 1, tzinfo=datetime.UTC)
 
 
 class Site:
-    """A node with a portal, and a developer who is logged in."""
+    """A node with a portal, its observers, and a developer who is logged in."""
 
-    def __init__(self, program: str, folder: str, port: int) -> None:
+    def __init__(self, program: str, folder: str, port: int, observers: int = 0) -> None:
         self.program, self.folder, self.port = program, folder, port
         self.headers = {"Sec-Fetch-Site": "same-origin"}
         self.requests = 0
-        self.drec(f"network new net --public-port {port} --member-port {port + 1} --portal-port {port + 2}")
-        self.node = subprocess.Popen(
-            [program, "node", "run", "--config", "net/node-0/node.json", "--log-level", "warning"], cwd=folder
-        )
+        options = f"--public-port {port} --member-port {port + 1} --portal-port {port + 2}"
+        if observers:
+            options += f" --observers {observers} --peer-port {port + 3}"
+        self.drec(f"network new net {options}")
+        names = ["node-0", *(f"observer-{number}" for number in range(observers))]
+        self.nodes = {name: self.start(name) for name in names}
+
+    def start(self, name: str) -> subprocess.Popen[bytes]:
+        command = [self.program, "node", "run", "--config", f"net/{name}/node.json", "--log-level", "warning"]
+        return subprocess.Popen(command, cwd=self.folder)
+
+    def stop(self) -> None:
+        for node in self.nodes.values():
+            node.terminate()
+            node.wait()
 
     def drec(self, line: str) -> str:
         ports = {"DREC_PUBLIC": self.port, "DREC_MEMBER": self.port + 1}
@@ -104,35 +115,37 @@ class Site:
         for path in (f"/drecs/{certificate}", f"/v1/drecs/{certificate}/proof"):
             self.ask(path)
 
-    def megabytes(self) -> tuple[int, int]:
-        """The node's own memory, and the pages of files that it has mapped."""
-        status = pathlib.Path(f"/proc/{self.node.pid}/status").read_text()
-        own, mapped = (int(re.findall(rf"{name}:\s+(\d+)", status)[0]) // 1024 for name in ("RssAnon", "RssFile"))
-        return own, mapped
+
+def resources(process: int) -> str:
+    """A process's own memory, the pages of files that it has mapped, its threads and its open files."""
+    folder = pathlib.Path(f"/proc/{process}")
+    status = dict(re.findall(r"^(\w+):\s+(\d+)", (folder / "status").read_text(), re.MULTILINE))
+    own = int(status["RssAnon"]) // 1024
+    mapped = int(status["RssFile"]) // 1024
+    return f"{own:6}  {mapped:9}  {status['Threads']:>7}  {len(os.listdir(folder / 'fd')):5}"
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=int, default=60)
-    parser.add_argument("--port", type=int, default=18400, help="the first of three ports")
+    parser.add_argument("--port", type=int, default=18400, help="the first of ten ports")
     options = parser.parse_args()
     program = os.path.abspath(os.environ.get("DREC", ROOT / ".build/release/drec"))
     with tempfile.TemporaryDirectory() as folder:
-        site = Site(program, folder, options.port)
+        site = Site(program, folder, options.port, observers=1)
         try:
             site.prepare()
-            print("minute  requests  own MB  mapped MB")
+            print("minute  requests  node        own MB  mapped MB  threads  files")
             began, number = time.monotonic(), 0
             for minute in range(1, options.minutes + 1):
                 while time.monotonic() < began + 60 * minute:
                     site.work(number)
                     number += 1
                     time.sleep(max(0.0, began + number / 2 - time.monotonic()))
-                own, mapped = site.megabytes()
-                print(f"{minute:6}  {site.requests:8}  {own:6}  {mapped:9}", flush=True)
+                for name, node in site.nodes.items():
+                    print(f"{minute:6}  {site.requests:8}  {name:10}  {resources(node.pid)}", flush=True)
         finally:
-            site.node.terminate()
-            site.node.wait()
+            site.stop()
 
 
 if __name__ == "__main__":

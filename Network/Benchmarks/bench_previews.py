@@ -65,8 +65,7 @@ def main() -> None:
         try:
             measure(site)
         finally:
-            site.node.terminate()
-            site.node.wait()
+            site.stop()
 
 
 if __name__ == "__main__":
