@@ -207,6 +207,7 @@ struct ReplicaLoop {
             try await retryWhileDiskIsFull {
                 try safety.setMemory(.completeAbove(SafetyStore.Place(position)))
             }
+            showProgress()
             health.note { $0.signsAgain() }
             logger.notice(
                 "signs again", metadata: ["above": "\(position.epoch)/\(position.view)"])

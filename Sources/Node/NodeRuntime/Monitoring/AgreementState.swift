@@ -17,6 +17,8 @@ struct AgreementState: Sendable {
     var isBehind: Bool
     /// The last view in which this node votes for no block yet, after its votes were lost.
     var recoversThrough: View?
+    /// Its votes were lost, and it does not know yet up to which view.
+    var isPaused: Bool
     /// The newest view that is known to be final, and the one that is written here.
     var known: Position
     var reached: Position
@@ -46,6 +48,7 @@ struct AgreementState: Sendable {
         heartbeatMilliseconds = machine.parameters.heartbeatMilliseconds
         isBehind = machine.isBehind
         recoversThrough = machine.recoversThrough
+        isPaused = machine.signsAbove.map { $0.epoch > machine.epoch } ?? false
         known = Position(epoch: machine.epoch, view: machine.finalised.view)
         reached = Position(epoch: machine.epoch, view: machine.applied)
         lastVotes = machine.lastVotes
@@ -54,9 +57,14 @@ struct AgreementState: Sendable {
 }
 
 extension AgreementState {
-    /// Why this authority votes for no block although it may sign.
+    /// Why this authority votes for no block. The log's own reason for a pause is set later than
+    /// this state and cleared earlier, so by itself it would show the node as voting in between.
     var recovery: OperationLog.Silence? {
-        recoversThrough.map { view in
+        if isPaused {
+            return OperationLog.Silence(
+                reason: "votes may have been lost", advice: "Ask again in a moment.")
+        }
+        return recoversThrough.map { view in
             OperationLog.Silence(
                 reason: "its older votes are lost; it votes for blocks again after view \(view)",
                 advice: "Wait: this ends by itself while the other authorities are connected.")
