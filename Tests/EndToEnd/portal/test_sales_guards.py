@@ -241,6 +241,9 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
 
         self.drec("sale", "accept", first, *invoice_options("SPONSOR-1"), *self.aggregator[:2], *seller[2:])
         self.assertEqual(prefilled(), ["Kisumu", "SPONSOR-1"])
+        for field in "to", "client":
+            unknown = {"do": "account-sponsor", field: "Nobody Ltd", "sure": "yes"}
+            self.assertEqual(user.ask("POST", "/my/keys", unknown)[0], 422)
         self.drec("account", "sponsor", "--client", seller[3], *self.initiative)
         self.assertEqual(user.ask("POST", "/my/keys", {"do": "account-sponsor", "to": "A1", "sure": "yes"})[0], 303)
         self.assertEqual(prefilled(), ["", ""])

@@ -9,16 +9,16 @@ import Wire
 extension Business {
     func changeSponsor(_ input: inout RequestReader) async throws -> Outcome {
         var action: ProtoChangeSponsor = .init()
-        if let name = input.text(.client) {
+        if input.text(.client) != nil {
             guard input.text(.to) == nil else {
                 throw InvalidRequest([.to: Phrase("Name either a client or a new sponsor.")])
             }
-            action.client = try await client.account(called: name).rawValue
+            action.client = try await namedAccount(in: .client, &input).rawValue
             return Outcome(
                 number: try await submit(.changeSponsor(action)),
                 message: Phrase("The client can change to you within 30 days."))
         }
-        action.sponsor = try await newSponsor(&input).rawValue
+        action.sponsor = try await namedAccount(in: .to, &input).rawValue
         action.former = try await client.get(.account(account)).sponsor?.rawValue ?? 0
         guard action.sponsor != action.former else {
             return Outcome(number: LogIndex(0), message: Phrase("Nothing has changed."))
@@ -37,15 +37,21 @@ extension Business {
 
     func consequences(ofLeaving input: inout RequestReader) async throws -> Phrase? {
         guard input.text(.client) == nil else { return nil }
-        let sponsor: V1.Account = try await client.get(.account(newSponsor(&input)))
+        let sponsor: V1.Account = try await client.get(.account(namedAccount(in: .to, &input)))
         return Phrase(
             "{name} can then suspend your devices. Your present sponsor loses its access.",
             ["name": PhraseValue.user(sponsor.name)])
     }
 
-    private func newSponsor(_ input: inout RequestReader) async throws -> AccountID {
-        let name: String = input.words(.to, isRequired: true)
+    private func namedAccount(in field: RequestField, _ input: inout RequestReader) async throws
+        -> AccountID
+    {
+        let name: String = input.words(field, isRequired: true)
         try input.invalid.check()
-        return try await client.account(called: name)
+        let found: AccountID? = try await input.invalid.attempt(field) {
+            try await client.account(called: name)
+        }
+        guard let found else { throw input.invalid }
+        return found
     }
 }
