@@ -90,11 +90,15 @@ class SaleTests(SalesNetwork):
 
     @pytest.mark.slow
     def test_more_than_256_ranges_are_proposed_as_several_sales(self):
-        seller, _, page = self.shop()
-        series = self.ask(f"/v1/lots?owner={seller[3]}")["items"][0]["range"].rsplit("-", 1)[0]
-        self.drec("trade", *(f"{series}-{serial}" for serial in range(2, 514, 2)), "--to", "A2", "--yes", *seller)
-        self.refused(*self.order(page, 744), says=("Make several", "256", "488"))
-        self.assertEqual(len(self.on_ledger(self.escrow(seller, page, 256))["ranges"]), 256)
+        # A large piece is taken first. Ones of equal size are taken from the lowest number.
+        for last_gap, advised in (512, {743: 256, 1: 1}), (1_000, {256: 256, 244: 244}):
+            seller, _, page = self.shop()
+            series = self.ask(f"/v1/lots?owner={seller[3]}")["items"][0]["range"].rsplit("-", 1)[0]
+            gaps = (f"{series}-{serial}" for serial in range(2, last_gap + 1, 2))
+            self.drec("trade", *gaps, "--to", "A2", "--yes", *seller)
+            self.refused(*self.order(page, sum(advised)), says=("Make several", *(f" {kwh}" for kwh in advised)))
+            for amount, ranges in advised.items():
+                self.assertEqual(len(self.on_ledger(self.escrow(seller, page, amount))["ranges"]), ranges)
 
     def test_a_seller_who_cancels_early_is_told_the_date(self):
         seller, _, page = self.shop()

@@ -15,6 +15,8 @@ package struct CertificateChoice: Sendable {
 
     /// Ascending; fewer than wanted if there are no more.
     package private(set) var ranges: [DRECRange] = []
+    /// The same D-RECs in the order of choice: a smaller amount takes the first ones.
+    package private(set) var inOrder: [DRECRange] = []
     /// The MWh of which only a part is taken.
     package private(set) var broken: DRECRange?
 
@@ -33,7 +35,7 @@ package struct CertificateChoice: Sendable {
             take(amount, from: held, for: purpose, pieces: pieces)
             missing -= amount
         }
-        ranges = ranges.merged
+        ranges = inOrder.merged
     }
 
     private mutating func take(
@@ -56,7 +58,7 @@ package struct CertificateChoice: Sendable {
         let first: [DRECRange] = whole.first(kilowattHours: inWhole)
         let rest: UInt64 = amount - inWhole
         var others: [DRECRange] = (scraps + growing.largestFirst).first(kilowattHours: rest)
-        let fits: Bool = (ranges + first + others).merged.count < pieces
+        let fits: Bool = (inOrder + first + others).merged.count < pieces
         if others.kilowattHours < rest || !fits, rest < Self.unit,
             let next = whole.first(kilowattHours: inWhole + Self.unit).merged.subtracting(
                 first.merged
@@ -65,7 +67,7 @@ package struct CertificateChoice: Sendable {
             broken = next
             others = ((fits ? scraps : []) + [next]).first(kilowattHours: rest)
         }
-        ranges += first + others
+        inOrder += first + others
     }
 }
 

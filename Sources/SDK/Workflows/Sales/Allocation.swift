@@ -11,6 +11,8 @@ package struct Allocation: Sendable {
     var terms: SaleTerms
     /// For each line, the oldest vintage first.
     var lines: [[DRECRange]] = []
+    /// The same in the order of choice, so that the sales that are advised take just these ranges.
+    fileprivate var linesInOrder: [[DRECRange]] = []
 
     /// The chosen MWh whose I-RECs are not recorded yet.
     package fileprivate(set) var uncertified: [DRECRange] = []
@@ -45,7 +47,9 @@ package struct Allocation: Sendable {
     /// The kWh of each line, for each of the sales that the ledger's limit of ranges requires.
     private var portions: [[UInt64]] {
         var portions: [[UInt64]] = []
-        let all: [(line: Int, count: UInt64)] = lines.enumerated().flatMap { line, ranges in
+        let fits: Bool = lines.joined().count <= LedgerLimits.rangesPerAction
+        let pieces: [[DRECRange]] = fits ? lines : linesInOrder
+        let all: [(line: Int, count: UInt64)] = pieces.enumerated().flatMap { line, ranges in
             ranges.map { (line, $0.count) }
         }
         for (position, range) in all.enumerated() {
@@ -107,6 +111,7 @@ extension Business {
                     line.kilowattHours, acrossProducersOf: supply.subtracting(taken),
                     pieces: LedgerLimits.rangesPerAction - taken.count)
                 allocation.lines.append(chosen.merged.oldestFirst)
+                allocation.linesInOrder.append(chosen.merged.oldestFirst)
                 continue
             }
             let rest: CertificateChoice = .init(
@@ -119,6 +124,7 @@ extension Business {
                 allocation.warnings.append(broken.breakWarning)
             }
             allocation.lines.append((issued + rest.ranges).merged.oldestFirst)
+            allocation.linesInOrder.append(issued + rest.inOrder)
         }
         return allocation
     }
