@@ -1,5 +1,6 @@
 """Verbs of devices, reads and lists against a running node: what they do and what is refused."""
 
+import datetime
 import re
 
 from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
@@ -16,7 +17,8 @@ class DeviceTests(RunningNetwork):
                   *self.developer, says="2024-07-01T00:00:00Z")
         self.drec(*update, "--kind", "Behind-the-Meter", "--effective", "2031-01-01", "--latitude",
                   "91", *self.developer, code=USAGE, says="--latitude")
-        self.drec(*update, "--latitude", "-1.2345", "--effective", "2031-01-01T00:00:00Z",
+        later = datetime.date.today() + datetime.timedelta(300)
+        self.drec(*update, "--latitude", "-1.2345", "--effective", f"{later}T00:00:00Z",
                   *self.delegate)
         now = self.json("device", "show", device)
         self.assertEqual(
@@ -27,7 +29,7 @@ class DeviceTests(RunningNetwork):
         self.assertEqual(
             [(item["effective"][:4], item["latitudeHundredths"], item["capacityWatts"])
              for item in revisions],
-            [("2031", -123, 24500), ("2024", -128, 24500), ("2021", -128, 20000)])
+            [(str(later.year), -123, 24500), ("2024", -128, 24500), ("2021", -128, 20000)])
         self.drec(*update, "--capacity-kw", "25", *self.developer, code=REFUSED, says="314")
         self.drec(*update, "--capacity-kw", "25", *self.buyer, code=REFUSED, says="301")
 

@@ -6,7 +6,7 @@ import pytest
 from harness.consortium import Consortium, manual
 from harness.processes import poll
 
-pytestmark = [pytest.mark.heavy, pytest.mark.slow]
+pytestmark = pytest.mark.heavy
 
 PAGE = "Back-up-and-restore"
 LOST = ["UGA", "TZA", "RWA"]
@@ -65,6 +65,7 @@ def test_a_running_observer_gives_back_what_the_backup_lacks(network):
         await_buyers(service, "KEN", *LOST, "NGA")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("newer", [["NGA"], ["NGA", "GHA", "PER", "CHL", "FJI"]], ids=["longer", "shorter"])
 def test_an_observer_that_returns_with_given_up_blocks_follows_again_once_it_is_restored(network, newer):
     authority, observer = network.first.services

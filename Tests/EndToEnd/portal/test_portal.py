@@ -373,7 +373,7 @@ class PortalWalkTests(PortalWalk):
                    "commissioningDate,deviceDescription\n")
         rows = [f"HOME-{number},-1.2,36.8,KEN,ES100,TC120,{'0,2' if number < 3 else '0.2'},"
                 "2024-01-01,Solar Home System\n" for number in range(300)]
-        page.click("text=Register your solar devices")
+        page.click("#checklist >> text=Add your devices")
         self.upload(page, self.write("homes.csv", columns + "".join(rows)), "Register these devices")
         page.wait_for_selector("h2:text('Done')")
         self.assertIn("297 recorded, 0 already known, 3 refused", page.inner_text("main"))
