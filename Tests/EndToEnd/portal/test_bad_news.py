@@ -183,6 +183,22 @@ class BadNewsTests(TodaysStanding):
         summary = self.report("GHOST", NEXT)
         self.assertEqual((summary["waitingWattHours"], summary["pausedByRecalls"]), (1_500_000, [int(recall)]))
 
+    def test_a_forward_sale_of_a_paused_device_is_refused_before_anything_is_sent(self):
+        self.sell()
+        terms = ("--price", "20", "--currency", "EUR", "--forward", "yes", "--consent", "yes")
+        page = self.number("page", "publish", "--name", "Ghost", "--devices", self.ghost, *terms, *self.owner)
+        today = datetime.date.today()
+        period = ("--first-day", str(today), "--last-day", str(today + datetime.timedelta(90)))
+        wish = ("--page", page, "--billing", "Kiel", "--kilowatt-hours", "5", *period)
+        sale = self.number("sale", "request", *wish, *self.buys)
+        recall = self.open_recall()
+        self.drec("recall", "confirm", recall, "--yes", *self.confirmer)
+        # The debt is paid, so only the pause is left.
+        self.drec("recall", "replace", recall, *self.owner)
+        size = self.get("/v1/status")["logSize"]
+        self.drec("sale", "accept", sale, *self.owner, code=1, says=(f"Recall {recall} ", "814"))
+        self.assertEqual(self.get("/v1/status")["logSize"], size)
+
     def test_a_ban_doubts_approved_days_until_another_reviewer_approves_them(self):
         self.sell()
         self.report("GHOST", NEXT)

@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 import LedgerSchema
 import Localization
 package import Primitives
@@ -94,14 +94,19 @@ extension NodeClient {
     }
 
     /// The recalls that pause devices of a producer.
-    package func pausingRecalls(of producer: AccountID) async throws -> [LogIndex] {
+    ///
+    /// - Parameter chosen: nil for all its devices.
+    package func pausingRecalls(of producer: AccountID, among chosen: DeviceRanges? = nil)
+        async throws -> [LogIndex]
+    {
         var found: Set<LogIndex> = []
         var seen: Set<[ProtoDeviceRange]> = []
         for recall in try await all(.recalls(producer: producer))
         where recall.status.isLive && seen.insert(recall.devices).inserted {
-            for batch in Array(DeviceRanges(kept: recall.devices).devices).batched(
-                upTo: V1.pageLimit)
-            {
+            let named: [DeviceID] = DeviceRanges(kept: recall.devices).devices.filter {
+                chosen?.contains($0) != false
+            }
+            for batch in named.batched(upTo: V1.pageLimit) {
                 let pausing: [LogIndex] = try await devices(batch).values.compactMap(
                     \.pausedByRecall)
                 found.formUnion(pausing)

@@ -213,6 +213,7 @@ extension Business {
         var acceptance: SaleDocument = .init()
         acceptance.clients = Set(state.openByOwner.keys).subtracting(deal.producers).sorted()
         let commits: Bool = !waits && state.open.count > 0
+        if commits { try await requireNoRecall(against: state) }
         if deal.stage != .agreed || !acceptance.clients.isEmpty {
             let message: AnyAction = try await upload(
                 .accepted, acceptance, about: deal.request, in: deal, &input)
@@ -225,6 +226,27 @@ extension Business {
         return Outcome(
             number: deal.thread.number,
             message: Phrase("The devices’ energy now goes to the buyer."))
+    }
+
+    /// The ledger would refuse the devices only after the acceptance is sent.
+    private func requireNoRecall(against state: ForwardState) async throws {
+        for (owner, devices) in state.openByOwner.sorted(by: { $0.key < $1.key })
+        where devices.count > 0 {
+            let recalls: [V1.Recall] =
+                try await client.allIfSupported(.recalls(producer: owner)) ?? []
+            guard !recalls.isEmpty else { continue }
+            let restricting: [LogIndex] = recalls.filter {
+                $0.owedKilowattHours > 0 || $0.restrictsUntil != nil
+            }.map(\.entry)
+            let pausing: [LogIndex] = try await client.pausingRecalls(of: owner, among: devices)
+            guard let recall = (restricting + pausing).first else { continue }
+            throw ClientFailure.refused(
+                FailureReason(
+                    .replacementsOwed,
+                    Phrase(
+                        "Recall {number} against {account} concerns devices of this sale.",
+                        ["number": recall.urlText, "account": owner.description])))
+        }
     }
 
     private func answer(_ state: ForwardState, declines: Bool) async throws {
