@@ -25,6 +25,7 @@ extension World {
             \(Self.sponsorAllowance) --reviewer-watts \(Self.reviewerKilowatts * 1_000)
             """
         return try run("parameters set \(terms)", as: Cast.initiative) {
+            awaitParameters()
             approvalsEntry = try logSize()
         }
     }

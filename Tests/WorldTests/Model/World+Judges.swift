@@ -173,6 +173,7 @@ extension World {
     func switchRules() throws -> Bool {
         guard rules < 7 else { return false }
         return try run("parameters set --rules 10", as: Cast.initiative) {
+            awaitParameters()
             rules = 10
             switchEntry = seen.logSize
             // Old rules did not record whose the frozen places were, so their readings may move.

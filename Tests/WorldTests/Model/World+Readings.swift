@@ -223,6 +223,8 @@ extension World {
             !suspendedDevices.contains(row.device), !seen.isRestricted(owner),
             !seen.recalls.contains(where: { $0.producer == owner && $0.status == "open" })
         else { return false }
+        // Before rules 7, the counters of a former meter cannot be withdrawn.
+        if rules < 7, device(row.device)?.meters.count != 1 { return false }
         let touched = seen.places.filter { $0.reading == old.id }.map(\.touched)
         guard touched.subtracting(seen.recalled) == touched else { return false }
         let lots = seen.lots.filter { touched.contains(where: $0.range.overlaps) }

@@ -21,7 +21,7 @@ extension World {
             !own.contains($0) || attested.contains($0.reading.entry)
         }
         return state.holdings(of: page.owner, "active")
-            .subtracting(others.map(\.touched) + state.frozen)
+            .subtracting(others.map(\.touched) + state.frozen + state.noted("reviewerBanned"))
             .filter { $0.vintage == vintage ?? $0.vintage }
     }
 

@@ -38,7 +38,8 @@ extension World {
         // A recall settles a plant's false readings, but not who its owner is.
         let ofPlants = energy(of: devices.filter { suspendedDevices.contains($0.id) })
             .subtracting(state.noted("madeGood"))
-        return (ofPlants + energy(of: devices.filter { impostors.contains($0.owner) })).merged
+        let ofImpostors = energy(of: devices.filter { impostors.contains($0.owner) })
+        return (ofPlants + ofImpostors + state.noted("reviewerBanned")).merged
     }
 
     /// Suspect energy is never called sound. It stays with its holder, who can only take it off the

@@ -49,6 +49,9 @@ extension World {
         return try pass(days: max(1 - days(since: next), 2))
     }
 
+    /// Parameters may take effect a second after their entry, and a fast machine acts sooner.
+    func awaitParameters() { driver.setClock(to: now + 2) }
+
     private func jump(to time: Date, orders: [Order] = []) throws {
         driver.setClock(to: time)
         for source in portal?.sources ?? [] { try report(to: source) }

@@ -91,7 +91,7 @@ extension World {
     }
 
     /// The D-RECs of each verdict. A proof may divide them otherwise, since it has fewer notes, and
-    /// it shows no suspensions.
+    /// it shows no suspensions and no bans of reviewers.
     private func runs(_ parts: [Verdict]?) -> [String: [Span]] {
         let suspect = suspectEnergy(in: seen)
         return Dictionary(grouping: parts ?? []) { "\($0.standing), \($0.use)" }

@@ -56,6 +56,7 @@ extension World {
                     suspended.contains(source.device.owner), .recovery, "a secret cannot be renewed"
                 )
                 portal.sources.removeAll { $0 === source }
+                portal.deadSources.append(source)
             }
         }
         try check(after: Outcome())
