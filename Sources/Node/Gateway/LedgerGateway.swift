@@ -36,10 +36,12 @@ package protocol LedgerGateway: Sendable {
     func isPending(_ id: Digest) async -> Bool
     /// The rows that the rules would refuse, after withdrawing the replaced readings.
     ///
-    /// - Parameter isDeferred: whether rows above the expected generation are held, not refused.
+    /// - Parameters:
+    ///   - isDeferred: whether rows above the expected generation are held, not refused.
+    ///   - takesEvidence: whether rows of attested devices are checked as evidence, not refused.
     func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
-        isDeferred: Bool
+        isDeferred: Bool, takesEvidence: Bool
     ) async throws -> ReadsDryRun
     /// The outcome of each row's energy, after `spent` Wh of the account's allowance are gone.
     func dryRun(grading rows: [ReadRow], of account: AccountID, spent: UInt64) async throws

@@ -250,6 +250,16 @@ class AttestedCorrectionTests(Corrections):
             self.drec("verification", "attest", str(entry), "--from", self.path("reads.csv"), *options)
         self.drec("verification", "issue", str(entry), *self.owner)
 
+    def test_a_dry_run_checks_attested_readings_as_the_import_does(self):
+        self.submit(WINDOWS + days("ROOF", "2023-06-02", 1, 300_000))
+        # Before the attestation, across a recorded day, plausible, and too high.
+        text = WINDOWS + days("ROOF", "2022-12-31", 1, 300_000) + "ROOF,2023-06-01,2023-06-04,900000\n"
+        text += days("ROOF", "2023-06-05", 1, 300_000) + days("ROOF", "2023-06-06", 1, 30_000_000)
+        preview = self.submit(text, "--dry-run", code=REFUSED)
+        result = self.submit(text, code=REFUSED)
+        self.assertEqual([row["line"] for row in result["refused"]], [3, 5])
+        self.assertEqual(*([(row["line"], row["refusal"]) for row in one["refused"]] for one in (preview, result)))
+
     @pytest.mark.slow
     def test_each_month_is_corrected_by_itself_and_the_other_rows_stay_attested(self):
         text = WINDOWS + days("ROOF", "2023-06-28", 6, 300_000)

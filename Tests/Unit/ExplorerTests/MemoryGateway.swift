@@ -76,7 +76,7 @@ struct MemoryGateway: ListedGateway {
 
     func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
-        isDeferred: Bool
+        isDeferred: Bool, takesEvidence: Bool
     ) async throws -> ReadsDryRun { ReadsDryRun(refusals: []) }
     func storeProfiles(_ documents: [[UInt8]]) async throws {}
     func profile(_ request: ProfileRequest) async throws -> [UInt8]? { nil }

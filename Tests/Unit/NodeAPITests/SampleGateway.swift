@@ -131,7 +131,7 @@ struct SampleGateway: ListedGateway {
 
     func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
-        isDeferred: Bool
+        isDeferred: Bool, takesEvidence: Bool
     ) async throws -> ReadsDryRun {
         guard account.rawValue <= 3 else { throw Refusal(.accountUnknown, "account") }
         return ReadsDryRun(refusals: [])

@@ -108,10 +108,13 @@ extension BlockExecution {
     ///
     /// Nothing changes. Who asks is not known, so only the account is checked, no signer.
     ///
-    /// - Parameter replaced: rows that are withdrawn first, in this execution's own state (L33).
+    /// - Parameters:
+    ///   - replaced: rows that are withdrawn first, in this execution's own state (L33).
+    ///   - takesEvidence: whether rows of attested devices are checked as evidence, not refused.
     /// - Throws: a refusal of the whole submission; whatever the state's reader throws.
     package mutating func dryRun(
-        reads: [ReadRow], of id: AccountID, replacing replaced: [ProtoReplacedReads] = []
+        reads: [ReadRow], of id: AccountID, replacing replaced: [ProtoReplacedReads] = [],
+        takesEvidence: Bool = false
     ) throws -> [RowRefusal] {
         let account = try requireActiveAccount(id, "account")
         guard account.kind.mayOwnDevices else { throw Refusal(.accountKindNotPermitted, "account") }
@@ -126,12 +129,26 @@ extension BlockExecution {
         var refusals: [RowRefusal] = []
         for (index, row) in reads.enumerated() {
             do {
-                try accept(row, into: &intake)
+                try tryOut(row, takesEvidence: takesEvidence, &intake)
             } catch let refusal as Refusal {
                 refusals.append(RowRefusal(row: index, refusal: refusal))
             }
         }
         return refusals
+    }
+
+    private mutating func tryOut(_ row: ReadRow, takesEvidence: Bool, _ intake: inout ReadIntake)
+        throws
+    {
+        intake.isEvidence = false
+        do {
+            try accept(row, into: &intake)
+        } catch let refusal as Refusal where takesEvidence && refusal.code == .deviceAssigned {
+            intake.isEvidence = true
+            // Each project's rows go into an entry of their own.
+            intake.project = nil
+            try accept(row, into: &intake)
+        }
     }
 
     // MARK: One row (L2, L3, L4)

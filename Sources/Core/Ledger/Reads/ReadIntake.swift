@@ -47,7 +47,7 @@ struct ReadIntake {
     /// Whether the energy is placed by another entry, or not at all.
     let isDeferred: Bool
     /// Whether attestors vouch for it: then it is of one attested project, and of nothing else.
-    let isEvidence: Bool
+    var isEvidence: Bool
     /// That project, as the first row tells it.
     var project: PoolID?
     /// Whether the rows replace others, and so must state their windows and energy (L33).

@@ -170,7 +170,7 @@ extension NodeGateway {
 
     package func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads] = [],
-        isDeferred: Bool = false
+        isDeferred: Bool = false, takesEvidence: Bool = false
     ) async throws -> ReadsDryRun {
         let network = network.hash
         let time = now
@@ -185,7 +185,7 @@ extension NodeGateway {
                     network: network, height: Height(0), time: time, parameters: parameters,
                     logSize: 0), over: access)
             let refusals: [RowRefusal] = try execution.dryRun(
-                reads: reads, of: account, replacing: replaced)
+                reads: reads, of: account, replacing: replaced, takesEvidence: takesEvidence)
             return ReadsDryRun(refusals: refusals, lostWattHours: execution.lostWattHours)
         }
     }

@@ -43,6 +43,15 @@ extension NodeClient {
         return ordinary
     }
 
+    /// The rows that the ledger would refuse if those of attested devices came as evidence.
+    func refusedEvidence(_ reads: [ReadRow], account: AccountID) async throws -> [V1.RefusedRow] {
+        let columns: String = try ProtoReadColumns(reads).jsonString()
+        let answer: Answer = try await dryRun(#""reads":\#(columns),"attested":true"#, of: account)
+        // Nodes up to 0.11.0 do not know the member.
+        guard answer.status != 400 else { return [] }
+        return try decoded(answer).refused
+    }
+
     /// The fate of each row's energy, if one owner's rows were accepted in this order.
     ///
     /// - Parameter waits: whether the owner would waive its allowance first.

@@ -96,9 +96,7 @@ extension ReadImport {
 
     /// Attestors compare each device's readings with their own.
     mutating func submitEvidence(_ aside: inout SetAside) async throws {
-        if plan.isDryRun {
-            return try await permit(whole(aside.evidence).reads, as: .acceptableForAttestors)
-        }
+        if plan.isDryRun { return try await previewEvidence(&aside) }
         var devices = ReadImport.byDevice(aside.evidence)
         // A device's next part goes on from the fraction that the one before has left.
         while !devices.isEmpty {
@@ -114,6 +112,29 @@ extension ReadImport {
             }
             .filter { !$0.isEmpty }
         }
+    }
+
+    /// The first dry run has only found that these rows are of attested devices. Their counters may
+    /// continue from accepted rows of the time before the attestation.
+    private mutating func previewEvidence(_ aside: inout SetAside) async throws {
+        let reads: [WholeRead] = whole(aside.evidence).reads
+        guard !reads.isEmpty else { return }
+        let devices: Set<ExternalID> = .init(reads.map(\.record.externalID))
+        let earlier: [WholeRead] = whole(aside.permitted.filter { devices.contains($0.externalID) })
+            .reads
+        let refused: [V1.RefusedRow] = try await signer.client.refusedEvidence(
+            try rows(earlier + reads), account: signer.account)
+        let refusals: [Int: V1.RefusedRow] = .init(refused.map { ($0.row, $0) }) { $1 }
+        var accepted: [WholeRead] = []
+        for (index, read) in zip(earlier.count..., reads) {
+            guard !aside.stops(read.record) else { continue }
+            if let refusal = refusals[index] {
+                aside.refuse(read.record, RefusedRow(read.record, refusal), &report)
+            } else {
+                accepted.append(read)
+            }
+        }
+        try await permit(accepted, as: .acceptableForAttestors)
     }
 
     /// Joins the rows of devices that are in the same project, as far as an entry takes them.

@@ -44,6 +44,14 @@ struct JSONMembers {
     func value<Value>(_ name: String, _ form: TextForm<Value>) throws -> Value {
         try value(name, form.wanted) { $0.string.flatMap(form.read) }
     }
+
+    /// False if the member is missing.
+    func flag(_ name: String) throws -> Bool {
+        guard has(name) else { return false }
+        return try value(name, "true or false") { json -> Bool? in
+            if case .boolean(let flag) = json { flag } else { nil }
+        }
+    }
 }
 
 /// What is asked of a dry run: `{"account": "A17", "reads": {columns}}`.
@@ -56,13 +64,18 @@ struct DryRunOrder {
     var replaced: [ProtoReplacedReads] = []
     /// From the optional member `deferred`.
     var isDeferred: Bool = false
+    /// From the optional member `attested`.
+    var takesEvidence: Bool = false
     /// From the optional member `gradeAfterWattHours`, which asks for grades instead of refusals.
     var spentAllowance: UInt64?
 
     init(parsing bytes: [UInt8]) throws {
         let members = try JSONMembers(
             parsing: bytes,
-            names: ["account", "reads", "replaces", "deferred", "devices", "gradeAfterWattHours"])
+            names: [
+                "account", "reads", "replaces", "deferred", "attested", "devices",
+                "gradeAfterWattHours",
+            ])
         account = try members.value("account", .account)
         if members.has("devices") {
             let limit: Int = LedgerLimits.devicesPerTransaction
@@ -92,11 +105,8 @@ struct DryRunOrder {
         if members.has("gradeAfterWattHours") {
             spentAllowance = try members.value("gradeAfterWattHours", "a number") { $0.unsigned }
         }
-        isDeferred =
-            try members.has("deferred")
-            && members.value("deferred", "true or false") { json -> Bool? in
-                if case .boolean(let flag) = json { flag } else { nil }
-            }
+        isDeferred = try members.flag("deferred")
+        takesEvidence = try members.flag("attested")
         replaced =
             try !members.has("replaces")
             ? []

@@ -22,10 +22,15 @@ extension OpenAPI {
                 "replaces": .list(.open("ReplacedReads in Protobuf's JSON: withdrawn first.")),
                 "deferred": .described(
                     .boolean, "Reads above the expected generation are held, not refused."),
+                "attested": .described(
+                    .boolean, "Reads of attested devices are checked as evidence, not refused."),
                 "devices": .list(.open("DeviceRegistration in Protobuf's JSON, instead of reads.")),
                 "gradeAfterWattHours": .described(
                     .number, "Requests each row's outcome, once so much allowance is spent."),
-            ], optional: ["reads", "replaces", "deferred", "devices", "gradeAfterWattHours"]),
+            ],
+            optional: [
+                "reads", "replaces", "deferred", "attested", "devices", "gradeAfterWattHours",
+            ]),
         "SampleQuery": .object(
             [
                 "plan": .anyOf(["InspectionPlan", "ProtobufInspectionPlan"]), "seed": .hash,

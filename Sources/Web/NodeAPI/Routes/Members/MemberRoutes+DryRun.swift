@@ -23,7 +23,7 @@ extension MemberRoutes {
         } else {
             let found: ReadsDryRun = try await gateway.dryRun(
                 reads: order.rows, of: order.account, replacing: order.replaced,
-                isDeferred: order.isDeferred)
+                isDeferred: order.isDeferred, takesEvidence: order.takesEvidence)
             refusals = found.refusals
             if found.lostWattHours > 0 { answer["lostWattHours"] = .unsigned(found.lostWattHours) }
         }
