@@ -133,7 +133,8 @@ extension World {
                 switch grade {
                 case "attested": seen.isAttested(reading)
                 case "signed": device.signedRows.contains(reading.stated)
-                case "reviewed": reading.start >= device.approvedFrom
+                // An auditor means the plant's own day, which begins earlier east of UTC.
+                case "reviewed": reading.start + max(device.plant.offset, 0) >= device.approvedFrom
                 default: grade == "declared"
                 }
             require(
