@@ -117,7 +117,8 @@ extension World {
         require(!isAccepted || !isStopped, .sanctions, "suspended plants were sold for a deposit")
         guard isAccepted else {
             require(
-                sale.devices.contains(where: suspendedDevices.contains), .books,
+                sale.devices.contains(where: suspendedDevices.contains)
+                    || sale.devices.allSatisfy { device($0)?.closed != nil }, .books,
                 "a deposit cannot be asked for")
             return false
         }
