@@ -152,6 +152,9 @@ class FoundingTests(unittest.TestCase):
                       ["--observers", "51"], ["--peer-port", "65536"]):
             self.drec("network", "new", "net", *wrong, code=USAGE, says=wrong[0])
         self.drec("network", "new", "net", "--member-port", "8080", code=FAILED, says="differ")
+        self.drec("network", "new", "net", "--portal-port", "8081", code=FAILED, says="differ")
+        beside_portal = self.drec("network", "new", "other", "--observers", "1", "--portal-port", "8082").stdout
+        self.assertRegex(beside_portal, r"observer-0 .*:8083 .*:8084 ")
         self.assertFalse(os.path.exists(self.path("net")))
         told = self.json("network", "new", "net", "--authorities", "4", "--observers", "1")
         self.assertEqual(

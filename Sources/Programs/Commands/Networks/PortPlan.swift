@@ -18,6 +18,12 @@ struct PortPlan {
             throw ClientFailure.failed("the public, the member and the peer port must differ")
         }
         var ports = PortPlan()
+        if let portal = plan.portalPort, portal > 0 {
+            guard !bases.contains(portal) else {
+                throw ClientFailure.failed("the portal's port must differ from the other ports")
+            }
+            ports.taken.insert(portal)
+        }
         return try (0..<(plan.authorities + plan.observers)).map { _ in
             NodePorts(
                 public: try ports.take(from: plan.publicPort),
