@@ -34,7 +34,7 @@ extension ConsensusMachine {
 
     /// Whether votes were lost, and it is not known yet up to which view. The authority then signs
     /// nothing and sends no hello, because a peer that receives one relies on its memory.
-    var hasUnboundedLoss: Bool { forgetsThrough == ConsensusMachine.unknownView }
+    package var hasUnboundedLoss: Bool { forgetsThrough == ConsensusMachine.unknownView }
 
     /// The first messages to a peer: a notice of lost votes, if any, and this node's position.
     var introduction: [ConsensusMessage] {

@@ -48,7 +48,7 @@ struct AgreementState: Sendable {
         heartbeatMilliseconds = machine.parameters.heartbeatMilliseconds
         isBehind = machine.isBehind
         recoversThrough = machine.recoversThrough
-        isPaused = machine.signsAbove.map { $0.epoch > machine.epoch } ?? false
+        isPaused = machine.hasUnboundedLoss
         known = Position(epoch: machine.epoch, view: machine.finalised.view)
         reached = Position(epoch: machine.epoch, view: machine.applied)
         lastVotes = machine.lastVotes
