@@ -64,8 +64,7 @@ extension ReadImport {
         let reads = whole(aside.exceptional).reads
         aside.exceptional = []
         guard !reads.isEmpty else { return }
-        let devices = Set(reads.map(\.record.externalID))
-        let earlier = whole(aside.permitted.filter { devices.contains($0.externalID) }).reads
+        let earlier: [WholeRead] = permitted(before: reads, aside)
         let all = try rows(earlier + reads)
         let (client, account) = (signer.client, signer.account)
         let ordinary = try await client.refusedRows(all, account: account)
@@ -119,9 +118,7 @@ extension ReadImport {
     private mutating func previewEvidence(_ aside: inout SetAside) async throws {
         let reads: [WholeRead] = whole(aside.evidence).reads
         guard !reads.isEmpty else { return }
-        let devices: Set<ExternalID> = .init(reads.map(\.record.externalID))
-        let earlier: [WholeRead] = whole(aside.permitted.filter { devices.contains($0.externalID) })
-            .reads
+        let earlier: [WholeRead] = permitted(before: reads, aside)
         let refused: [V1.RefusedRow] = try await signer.client.refusedEvidence(
             try rows(earlier + reads), account: signer.account)
         let refusals: [Int: V1.RefusedRow] = .init(refused.map { ($0.row, $0) }) { $1 }
@@ -135,6 +132,12 @@ extension ReadImport {
             }
         }
         try await permit(accepted, as: .acceptableForAttestors)
+    }
+
+    /// The rows of the same devices that the dry run has accepted. The node does not have them.
+    private func permitted(before reads: [WholeRead], _ aside: SetAside) -> [WholeRead] {
+        let devices: Set<ExternalID> = .init(reads.map(\.record.externalID))
+        return whole(aside.permitted.filter { devices.contains($0.externalID) }).reads
     }
 
     /// Joins the rows of devices that are in the same project, as far as an entry takes them.
