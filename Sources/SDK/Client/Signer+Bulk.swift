@@ -59,7 +59,9 @@ extension Signer {
         var failure: ClientFailure?
         for (place, answer) in answers.enumerated() {
             do {
-                if let receipt = try receipt(in: answer, isMinimal: isMinimal, itemsOf: list) {
+                if let receipt = try await receipt(
+                    of: submissions[place], in: answer, isMinimal: isMinimal, itemsOf: list)
+                {
                     results.append(.success(receipt))
                     continue
                 }
@@ -129,15 +131,18 @@ extension Signer {
         }
     }
 
-    /// Nil for one that has to be sent again by itself: another program took its nonce, or the node
-    /// is too old to take several.
+    /// Nil for one that has to be sent again by itself: another program took its nonce, its device
+    /// has only just changed, or the node is too old to take several.
     private func receipt(
-        in answer: NodeClient.Answer, isMinimal: Bool, itemsOf list: String?
-    ) throws -> FinalReceipt? {
+        of one: Submission, in answer: NodeClient.Answer, isMinimal: Bool, itemsOf list: String?
+    ) async throws -> FinalReceipt? {
         guard answer.status != 404 else { return nil }
         do {
             try client.requireFinal(answer, itemsOf: list)
         } catch is NonceTaken {
+            return nil
+        } catch {
+            guard await cameTooSoon(one.action, error) else { throw error }
             return nil
         }
         return try FinalReceipt(answer, isMinimal: isMinimal)

@@ -91,6 +91,7 @@ package struct Signer: Sendable {
         body.action = action
         var gap: UInt64 = 0
         var tries = 0
+        var hasWaited: Bool = false
         while true {
             var signers: [(key: any AccountKey, nonce: Nonce)] = []
             var choice = Signer.journal?.nonceChoice() ?? .next
@@ -116,6 +117,10 @@ package struct Signer: Sendable {
                 // Programs that use the key at the same moment drift apart, far within the window
                 // of nonces that may still come.
                 gap = UInt64.random(in: 0..<(8 << UInt64(min(tries, 5))))
+            } catch {
+                guard !hasWaited, await cameTooSoon(action, error) else { throw error }
+                hasWaited = true
+                try await Task.sleep(for: .seconds(1))
             }
         }
     }

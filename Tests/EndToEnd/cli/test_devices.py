@@ -33,6 +33,16 @@ class DeviceTests(RunningNetwork):
         self.drec(*update, "--capacity-kw", "25", *self.developer, code=REFUSED, says="314")
         self.drec(*update, "--capacity-kw", "25", *self.buyer, code=REFUSED, says="301")
 
+    def test_changes_without_a_date_may_follow_each_other_at_once(self):
+        device = self.device(self.developer, "hasty")
+        for size in "21", "22", "23":
+            self.drec("device", "update", device, "--capacity-kw", size, *self.developer)
+        self.drec("device", "hand-over", device, "--meter", "HASTY-1", *self.developer)
+        self.drec("device", "close", device, *self.developer)
+        revisions = self.json("device", "show", device, "--revisions")["items"]
+        self.assertEqual([item["capacityWatts"] // 1000 for item in revisions], [23, 23, 23, 22, 21, 20])
+        self.assertEqual(revisions[0]["status"], "closed")
+
     def test_a_device_that_options_tell_is_in_no_line(self):
         register = ["device", "register", "--external-id", "alone", "--capacity-kw", "20",
                     "--commissioned", "2021-03-01", "--latitude", "1", "--longitude", "1"]

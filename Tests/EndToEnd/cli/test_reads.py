@@ -266,6 +266,16 @@ class DeviceFileTests(RunningNetwork):
         self.assertLess(self.json("block", "list", "--limit", "1")["items"][0]["height"], height + 10)
         self.assertEqual(len(self.register("".join(changed), "--update", code=REFUSED)["known"]), 269)
 
+    def test_tables_may_change_the_same_devices_at_once(self):
+        def table(capacity):
+            return "".join(f"hasty{n},-3.{n}1,38.{n}1,KEN,ES100,TC120,{capacity},2023-01-01,Rooftop,\n"
+                           for n in range(3))
+
+        devices = [row["device"] for row in self.register(table(3))["registered"]]
+        for capacity in 4, 5, 6:
+            self.assertEqual([row["device"] for row in self.register(table(capacity), "--update")["updated"]], devices)
+        self.assertEqual({self.json("device", "show", device)["capacityWatts"] for device in devices}, {6_000})
+
     def test_one_plant_is_registered_once(self):
         other, _ = super().register(
             "developer", extra=["--delegate", "A2", "--delegate-roles", "devices,metering"])
