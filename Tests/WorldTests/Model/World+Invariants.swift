@@ -172,7 +172,9 @@ extension World {
             let late = places[reading.id, default: []]
                 .filter { $0.touched.vintage > years.upperBound }
                 .reduce(0) { $0 + $1.wattHours.count }
-            misplaced[reading.id] = max(late, misplaced[reading.id] ?? 0)
+            // The end of that energy may lie in an unfinished D-REC, which shows no sources.
+            let unseen = late > 0 ? 999 : 0
+            misplaced[reading.id] = max(late + unseen, misplaced[reading.id] ?? 0)
         }
     }
 }

@@ -169,7 +169,7 @@ extension World {
         return isAccepted
     }
 
-    /// Changes the network's rules from 6 to 9.
+    /// Changes the network's rules from 6 to 10.
     func switchRules() throws -> Bool {
         guard rules < 7 else { return false }
         return try run("parameters set --rules 10", as: Cast.initiative) {

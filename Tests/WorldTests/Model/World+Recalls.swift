@@ -43,8 +43,22 @@ extension World {
         guard before.recalls.isEmpty else { return isAccepted }
         require(isAccepted, .recalls, "false energy cannot be recalled")
         let ids = readings(of: device).filter { days.contains($0.start) }.map(\.id)
-        checkAmounts(of: opened.flatMap(\.ranges), seen.places.filter { ids.contains($0.reading) })
+        // The parts of a divided reading count separately, and no page shows when each one starts.
+        let divided = readings(of: device).filter { isDivided($0, across: days) }.map(\.id)
+        let unclear = Set(seen.places.filter { divided.contains($0.reading) }.map(\.series))
+        checkAmounts(
+            of: opened.flatMap(\.ranges).filter { !unclear.contains($0.series) },
+            seen.places.filter { ids.contains($0.reading) && !unclear.contains($0.series) })
         return isAccepted
+    }
+
+    /// Whether a reading lies in several series, and an end of the period lies within the reading.
+    private func isDivided(_ reading: Reading, across days: Window) -> Bool {
+        let series = Set(seen.places.filter { $0.reading == reading.id }.map(\.series))
+        return series.count > 1
+            && [days.lowerBound, days.upperBound].contains {
+                reading.start < $0 && $0 < reading.end
+            }
     }
 
     /// A recall takes as many D-RECs as the false energy makes, and only those that have some.

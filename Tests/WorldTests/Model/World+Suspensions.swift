@@ -50,10 +50,12 @@ extension World {
             !suspectEnergy(in: seen).contains { sound.contains(where: $0.overlaps) }, .sanctions,
             "energy of a suspended plant is shown as sound")
         let suspect = suspectEnergy(in: before)
+        // Recalled D-RECs have their own check: a buyer who has paid for them must get them.
+        let doubted = suspect.subtracting(before.recalled)
         for lot in seen.lots where lot.status != "retired" && !before.lots.contains(lot) {
             for old in before.lots where old.range.overlaps(lot.range) {
                 let shared = Span(lot.range.series, old.range.units.clamped(to: lot.range.units))
-                guard suspect.contains(where: shared.overlaps) else { continue }
+                guard doubted.contains(where: shared.overlaps) else { continue }
                 let isTakenBack = old.status == "listed" || lot.status == "active"
                 require(
                     old.owner == lot.owner && (old.status == lot.status || isTakenBack), .sanctions,
