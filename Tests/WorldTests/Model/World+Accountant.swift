@@ -81,9 +81,12 @@ extension World {
         compare("overdue", overdue...overdue + open)
     }
 
-    /// Each invoice for future energy gives 30 days.
+    /// Each invoice gives 30 days. A sale stays unpaid in escrow if it cannot be delivered.
     private func overdueCents(of sale: Sale) -> [Int] {
-        zip(sale.invoices, sale.invoiceTimes).filter { days(since: $1) > 30 }
+        if sale.stage == .unpaid, let due = sale.correctedDue ?? sale.deadline {
+            return days(since: due) > 0 ? [sale.invoicedCents] : []
+        }
+        return zip(sale.invoices, sale.invoiceTimes).filter { days(since: $1) > 30 }
             .map { wattHours, _ in sale.cents(for: wattHours) }
     }
 }
