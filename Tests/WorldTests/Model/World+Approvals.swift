@@ -107,13 +107,16 @@ extension World {
         }
         let waiting = (try get("/v1/devices/\(device.id)") as DeviceState).waitingWattHours ?? 0
         // Only their owner can issue readings that were deferred under the old rules.
-        let deferred = (try list("/v1/evidence") as [Evidence]).filter {
-            $0.entry < switchEntry && $0.mintedByEntry ?? 0 >= switchEntry
+        let deferred = (try list("/v1/evidence") as [Evidence]).filter { evidence in
+            guard evidence.entry < switchEntry, let minted = evidence.mintedByEntry else {
+                return false
+            }
+            return minted >= switchEntry
         }.map(\.entry)
-        let earlier = readings(of: device).filter { $0.start < day || deferred.contains($0.entry) }
+        let mayWait = readings(of: device).filter { $0.start < day || deferred.contains($0.entry) }
             .reduce(0) { $0 + $1.wattHours }
         require(
-            waiting <= earlier, .evidence, "approved energy still waits",
+            waiting <= mayWait, .evidence, "approved energy still waits",
             "\(device.id): \(waiting) Wh")
     }
 
