@@ -32,7 +32,7 @@ package final class Latch: Sendable {
         guard let number else { return }
         await withDiscardingTaskGroup { group in
             group.addTask {
-                try? await Task.sleep(for: limit)
+                try? await ContinuousClock().sleepInSteps(for: limit)
                 waiter.finish()
             }
             for await _ in opening {}

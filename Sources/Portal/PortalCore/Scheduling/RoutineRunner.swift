@@ -185,7 +185,7 @@ final class RoutineRunner<Work: Routine>: AnyRoutineRunner {
                 return .interrupted
             }
             group.addTask {
-                try? await Task.sleep(for: self.routine.schedule.timeLimit)
+                try? await ContinuousClock().sleepInSteps(for: self.routine.schedule.timeLimit)
                 return .timedOut
             }
             let ending: Ending? = await group.next()

@@ -8,7 +8,7 @@ package func withTimeLimit<Value: Sendable>(
         defer { group.cancelAll() }
         group.addTask { try await body() }
         group.addTask {
-            try await Task.sleep(for: limit)
+            try await ContinuousClock().sleepInSteps(for: limit)
             throw ClientFailure.failed(message)
         }
         guard let first = try await group.next() else { throw CancellationError() }
