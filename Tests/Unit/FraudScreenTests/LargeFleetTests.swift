@@ -35,8 +35,9 @@ struct LargeFleetTests {
         }
     }
 
-    /// Unoptimised, 100,000 devices take over an hour, so `bench_screen.py` screens those.
-    @Test("Chance accuses at most one device in a hundred", arguments: [isLarge ? 10_000 : 100])
+    @Test(
+        "Chance accuses at most one device in a hundred",
+        arguments: isLarge ? [10_000, 100_000] : [100])
     func falseAlarms(count: Int) throws {
         let devices = fleet(of: count)
         var results: [QuarterResult] = []
