@@ -114,8 +114,11 @@ def test_every_row_is_accounted_for(story):
     )
     assert json.loads(answer[2])["result"].keys() == expected.keys()
     post("payments", [row(60, paidDays=7, paymentId="late", revertedAt="2020-01-01"), row(61, paidDays=4)])
+    lantern.payments = [(lantern.sold + day * DAY, count) for day, count in {3: 2, 0: 8, 20: 31, 1: 3}.items()]
+    # If the days passed while the inbox records, its transaction would expire, and be repeated only a day later.
+    poll(lambda: str(story.periods(lantern)), lambda: story.recorded_days(lantern) == lantern.lit_days)
     story.network.pass_days(20)
-    lantern.payments = [(lantern.sold + day * DAY, count) for day, count in {3: 2, 0: 8, 20: 31, 1: 3, 61: 4}.items()]
+    lantern.payments.append((lantern.sold + 61 * DAY, 4))
     poll(lambda: str(story.periods(lantern)), lambda: story.recorded_days(lantern) == lantern.lit_days)
 
     devices = [{**story.row(lantern), "address": "Next door"}]
