@@ -42,6 +42,15 @@ extension World {
         return (ofPlants + ofImpostors + state.noted("reviewerBanned")).merged
     }
 
+    /// A sale is delivered whole, so a buyer who is owed its recalled part gets the rest, too.
+    private func isSoldWithRecalled(_ part: Span, to buyer: String, in state: Observation) -> Bool {
+        sales.contains { sale in
+            sale.buyer == buyer && sale.stage == .delivered
+                && sale.ranges.contains(where: part.overlaps)
+                && state.recalled.contains { sale.ranges.contains(where: $0.overlaps) }
+        }
+    }
+
     /// Suspect energy is never called sound. It stays with its holder, who can only take it off the
     /// market or give it up.
     private func checkSuspectEnergy(since before: Observation) {
@@ -56,6 +65,9 @@ extension World {
             for old in before.lots where old.range.overlaps(lot.range) {
                 let shared = Span(lot.range.series, old.range.units.clamped(to: lot.range.units))
                 guard doubted.contains(where: shared.overlaps) else { continue }
+                if old.status == "listed", isSoldWithRecalled(shared, to: lot.owner, in: before) {
+                    continue
+                }
                 let isTakenBack = old.status == "listed" || lot.status == "active"
                 require(
                     old.owner == lot.owner && (old.status == lot.status || isTakenBack), .sanctions,
