@@ -12,6 +12,6 @@ extension String {
                 default: false
                 }
             }
-        return isPlain ? self : "'" + replacing("'", with: "'\\''") + "'"
+        return isPlain ? self : "'" + escaping(["'": "'\\''"]) + "'"
     }
 }

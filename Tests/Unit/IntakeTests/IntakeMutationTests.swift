@@ -46,7 +46,7 @@ struct IntakeMutationTests {
 
     /// A record as RFC 4180 writes it.
     private static func written(_ record: TableRecord) -> String {
-        record.fields.map { "\"" + $0.replacing("\"", with: "\"\"") + "\"" }
+        record.fields.map { "\"" + $0.escaping(["\"": "\"\""]) + "\"" }
             .joined(separator: ",") + "\r\n"
     }
 

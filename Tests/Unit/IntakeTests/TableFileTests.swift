@@ -26,6 +26,16 @@ struct TableFileTests {
         return fields
     }
 
+    @Test("Written cells stay whole if a combining mark follows their special characters")
+    func combiningMarks() throws {
+        let rows = [["name", "note"], ["a\"\u{301},=1+1", "b<\u{338}c&\u{301}"]]
+        #expect(try withFile(DelimitedText.bytes(of: rows), fields) == rows)
+        try withFile([]) { path in
+            try WorkbookFile.write(rows, sheet: "Devices", to: path)
+            #expect(try fields(path) == rows)
+        }
+    }
+
     @Test("Batches keep order and size, and progress reaches the end of the file")
     func batches() throws {
         let rows = (0..<10_000).map { "d,2022-01-01T00:00:00Z,2022-01-02T00:00:00Z,\($0)" }

@@ -1,6 +1,7 @@
 import Foundation
 import Intake
 import Mutations
+import Primitives
 
 /// A way in which people, portals and spreadsheets write a table down.
 struct WrittenForm: CustomStringConvertible {
@@ -134,7 +135,7 @@ struct WrittenForm: CustomStringConvertible {
 
     private func field(_ text: String) -> String {
         let mustQuote = isQuoted || text.contains(separator) || text.contains("\"")
-        return mustQuote ? "\"" + text.replacing("\"", with: "\"\"") + "\"" : text
+        return mustQuote ? "\"" + text.escaping(["\"": "\"\""]) + "\"" : text
     }
 
     private func encoded(_ text: String) throws -> [UInt8] {

@@ -1,10 +1,11 @@
 import Foundation
 import HTTPTypes
 import Ledger
-import NodeAPI
 import Primitives
 import Testing
 import Wire
+
+@testable import NodeAPI
 
 @Suite("Lists as CSV")
 struct CSVTests {
@@ -32,6 +33,11 @@ struct CSVTests {
             ["id", "owner", "vintage", "issuedWattHours", "openWattHours"]
             + statuses.map { $0 + "KilowattHours" }
         return .object((series.object ?? [:]).filter { names.contains($0.key) })
+    }
+
+    @Test("A quotation mark with a combining mark does not end its cell")
+    func combiningMark() {
+        #expect(CSVText.line(["a\"\u{301},=1+1", "b"]) == "\"a\"\"\u{301},=1+1\",b")
     }
 
     @Test(

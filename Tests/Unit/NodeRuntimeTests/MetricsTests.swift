@@ -47,6 +47,14 @@ struct MetricsTests {
         #expect(lines.contains("# TYPE drec_peering_bytes_total counter"))
     }
 
+    @Test("A label's quotation marks and line breaks are escaped, whatever stands beside them")
+    func escapedLabel() {
+        let registry = PrometheusRegistry()
+        registry.setGauge("drec_peering_bytes", 1, [("direction", "a\"\u{301}\r\n")])
+        let lines = registry.text().split(separator: "\n")
+        #expect(lines.contains("drec_peering_bytes{direction=\"a\\\"\u{301}\r\\n\"} 1.0"))
+    }
+
     @Test("Every metric of the sources is explained")
     func explained() throws {
         let sources = URL(filePath: #filePath).deletingLastPathComponent()

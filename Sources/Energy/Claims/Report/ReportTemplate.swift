@@ -56,7 +56,7 @@ package enum ReportTemplate {
             "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;",
         ]
         return switch filter {
-        case "": text.unicodeScalars.map { escapes[$0] ?? String($0) }.joined()
+        case "": text.escaping(escapes)
         case "count": grouped(text)
         case "thousandth": grouped(UInt64(number).thousandth)
         case "down", "up": grouped(number.millionth(roundingUp: filter == "up"))

@@ -26,6 +26,6 @@ package enum DelimitedText {
 
     private static func quoted(_ field: String, _ separator: UInt8) -> String {
         let isPlain = !field.utf8.contains { [0x22, separator, 0x0A, 0x0D].contains($0) }
-        return isPlain ? field : "\"" + field.replacing("\"", with: "\"\"") + "\""
+        return isPlain ? field : "\"" + field.escaping(["\"": "\"\""]) + "\""
     }
 }

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Writes rows of text as a workbook of one sheet, which spreadsheets open without asking what its
 /// letters, separators and dates are.
 package enum WorkbookFile {
@@ -53,7 +55,6 @@ package enum WorkbookFile {
     }
 
     private static func escaped(_ text: String) -> String {
-        text.replacing("&", with: "&amp;").replacing("<", with: "&lt;")
-            .replacing("\"", with: "&quot;")
+        text.escaping(["&": "&amp;", "<": "&lt;", "\"": "&quot;"])
     }
 }

@@ -1,4 +1,5 @@
 package import CoreMetrics
+import Primitives
 import Synchronization
 
 /// Metrics in memory, written out in Prometheus' text format (0.0.4).
@@ -25,8 +26,7 @@ package final class PrometheusRegistry: MetricsFactory {
         }
 
         private static func escaped(_ text: String) -> String {
-            text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
-                .replacing("\n", with: "\\n")
+            text.escaping(["\\": "\\\\", "\"": "\\\"", "\n": "\\n"])
         }
     }
 

@@ -13,7 +13,7 @@ enum DatabaseCopy {
         if source.hasSuffix("/documents.sqlite") {
             try copyInSteps(source, to: target)
         } else {
-            _ = try run("VACUUM INTO '\(target.replacing("'", with: "''"))'", on: source)
+            _ = try run("VACUUM INTO '\(target.escaping(["'": "''"]))'", on: source)
         }
         try file.synchronize()
         let fault = try run("PRAGMA integrity_check(\(Int32.max))", on: target) { line in

@@ -83,6 +83,6 @@ package enum CSVText {
             [UInt8(ascii: ","), UInt8(ascii: "\""), 0x0D, 0x0A].contains(byte)
         }
         guard needsQuotes else { return cell }
-        return "\"" + cell.replacing("\"", with: "\"\"") + "\""
+        return "\"" + cell.escaping(["\"": "\"\""]) + "\""
     }
 }

@@ -25,7 +25,7 @@ extension Decoder {
         precondition(results(text, by: Int(size) + 1) == whole)
         let records = whole.compactMap { try? $0.get() }
         let written = records.map { record in
-            record.fields.map { "\"" + $0.replacing("\"", with: "\"\"") + "\"" }
+            record.fields.map { "\"" + $0.escaping(["\"": "\"\""]) + "\"" }
                 .joined(separator: ",") + "\r\n"
         }
         let again = results(Array(written.joined().utf8), by: .max)
