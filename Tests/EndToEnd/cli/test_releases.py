@@ -29,6 +29,8 @@ class ReleaseCase(unittest.TestCase):
         cls.network = Network(str(cls.folder), observers=0, trial_because="changes without notice")
         cls.addClassCleanup(cls.network.close)
         cls.network.start()
+        # A node refuses to propose a removal while too few of the remaining authorities are connected.
+        cls.network.await_connections(cls.network.nodes)
         cls.node = cls.network.nodes[0]
 
     def setUp(self):

@@ -11,6 +11,7 @@ import urllib.error
 import urllib.request
 
 from harness import processes
+from harness.notifications import await_notifications
 from harness.processes import PATIENCE, free_ports, poll
 from harness.settings import DREC
 
@@ -312,6 +313,10 @@ class Network:
             node.start(**more)
         for node in nodes or self.nodes:
             poll(lambda: f"{node.name} is ready: {node.status()} {node.said()}", node.is_ready)
+        if all(node.runs for node in self.authorities):
+            for node in nodes or self.nodes:
+                if node.settings().get("portal"):
+                    await_notifications(node.public)
 
     def between(self, *nodes):
         """The links of these nodes with all others."""

@@ -12,6 +12,7 @@ import urllib.request
 from harness import processes
 from harness.cluster import bare_environment
 from harness.kill_steps import build_library
+from harness.notifications import await_notifications
 from harness.portal_client import Client
 from harness.processes import PATIENCE, poll
 from harness.settings import DREC, ROOT
@@ -210,6 +211,9 @@ class Consortium:
         for service in self.running:
             service.await_connections(len(self.members))
             service.await_troubles()
+        for member in self.members.values():
+            if member.observer:
+                await_notifications(member.observer.port)
 
     def pass_days(self, days):
         self.days += days

@@ -8,6 +8,7 @@ import re
 import urllib.parse
 
 from harness import processes
+from harness.notifications import await_notifications
 from harness.page_text import words
 from harness.processes import PATIENCE, poll
 from harness.running_network import RunningNetwork
@@ -20,6 +21,11 @@ class PortalNetwork(RunningNetwork):
     """The network's one node has a portal."""
 
     portal_settings = {}
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        await_notifications(cls.network.public)
 
     @classmethod
     def configure_node(cls):

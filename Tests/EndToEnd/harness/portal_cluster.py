@@ -26,6 +26,7 @@ class PortalCluster:
         self.node.write(portal={"port": self.port})
         self.environment = {}
         self.network.start(*self.network.authorities)
+        self.network.await_connections(self.network.authorities)
         self.ledger = Ledger(self.network)
         self.account, self.buyer = self.ledger.developer[3], self.ledger.buyer
         self.person = Client(self.port)

@@ -25,6 +25,7 @@ class Changes(NetworkTestCase):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
+        cls.network.await_connections(cls.network.authorities)
         folder = cls.network.directory
         #: The key of each seat's account, its id, and the node that votes for the seat.
         cls.seats = {
