@@ -179,10 +179,14 @@ extension World {
 
     /// Checks that routines only added readings, for linked devices and with their true energy.
     func checkUnattendedReadings(since before: Observation) throws {
-        require(
-            before.readings.allSatisfy(seen.readings.contains), .unattended,
-            "a source dropped readings")
         let added = seen.readings.filter { !before.readings.contains($0) }
+        for old in before.readings where !seen.readings.contains(old) {
+            // A day that was recorded as 0 still lacks its energy, so a source may fill it.
+            let isFilled = added.contains { $0.device == old.device && $0.window == old.window }
+            require(
+                old.wattHours == 0 && isFilled, .unattended, "a source dropped a reading",
+                "\(old.stated)")
+        }
         let derived = added.filter { device($0.device)?.plant == .kit }
         try checkDerived(derived)
         for reading in added where !derived.contains(reading) {
