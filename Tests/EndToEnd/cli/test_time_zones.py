@@ -86,6 +86,28 @@ class TimeZoneTests(RunningNetwork):
         self.submit(text.replace("900", "8"), *LOCAL, "--kind", "history", "--replace", "--yes")
         self.assertEqual([energy for _, energy in self.recorded()], [300, 4_100, 8_000, 9_700, 1_900])
 
+    def check_shift_beside(self, other_days):
+        """A dull day shows little of its shift. It comes again among days that are recorded at once."""
+        dull = [0.3, 0.9, 1.6, 2.4, 1.8, 1.1, 0.5]
+        day = "".join(f"2025-06-02 {hour:02}:00,{energy}\n" for hour, energy in enumerate(dull, 9))
+        others = [line for number in other_days for line in daylight(number).splitlines(True)[1:]]
+        whole = "Time,Yield (kWh)\n" + "".join(sorted(day.splitlines(True) + others))
+        self.submit("Time,Yield (kWh)\n" + day, *UTC, "--kind", "history")
+        self.assertEqual(self.submit(whole, *LOCAL, "--kind", "history", code=REFUSED)["accepted"], len(others))
+        self.assertEqual(self.submit(whole, *LOCAL, "--kind", "history", code=REFUSED)["accepted"], 0)
+        self.submit(whole, *LOCAL, "--kind", "history", "--replace", "--yes")
+        moved = [(f"2025-06-02T{hour:02}:00:00Z", round(energy * 1000)) for hour, energy in enumerate(dull, 6)]
+        self.assertEqual([reading for reading in self.recorded() if reading[0].startswith("2025-06-02")], moved)
+
+    def test_a_later_day_does_not_hide_a_refused_shift(self):
+        self.check_shift_beside([3])
+
+    def test_an_earlier_day_does_not_hide_a_refused_shift(self):
+        self.check_shift_beside([1])
+
+    def test_days_on_both_sides_do_not_hide_a_refused_shift(self):
+        self.check_shift_beside([1, 3])
+
     def test_a_scale_that_may_be_a_place_is_a_question(self):
         text = "Date,Thousand Oaks yield (kWh)\n2025-06-01,40\n2025-06-02,35\n"
         self.assertIsNone(self.submit(text, code=REFUSED, says="--unit"))

@@ -25,6 +25,8 @@ struct ShiftedRows {
     private let starting: [Int: RecordedReads.Read]
     /// The indices of the rows that have energy.
     private let lit: [Int]
+    /// The ends of the readings that no row repeats at its own time, ascending.
+    private var unmatchedEnds: [Timestamp] = []
     /// The shifted rows, each with the reading that it repeats or revises.
     private(set) var pairs: [(record: Intake.ReadRecord, read: RecordedReads.Read)] = []
     /// The seconds from the last row to its reading; 0 if it is not shifted.
@@ -43,6 +45,8 @@ struct ShiftedRows {
         ending = Dictionary(reads.map { (Int($0.row.end.rawValue), $0) }) { $1 }
         starting = Dictionary(reads.map { (Int($0.row.start.rawValue), $0) }) { $1 }
         lit = rows.indices.filter { rows[$0].nanoWattHours.wattHours != .zero }
+        let matched: Set<Timestamp> = .init(lit.filter { isEqual($0, at: 0) }.map { rows[$0].end })
+        unmatchedEnds = self.reads.map(\.row.end).filter { !matched.contains($0) }
         var shifts: [Int: Int] = [:]
         for shift in [continuing].compactMap(\.self) + candidates() {
             // A row that was refused the first time has no reading, and does not end a run.
@@ -151,8 +155,12 @@ struct ShiftedRows {
             $0 + log2(1 + abs(Double($1.0) - Double($1.1)) / Double(resolution))
         }
         let twins: [Timestamp] = run.compactMap { twin(of: $0, at: shift)?.row.end }
-        let opens: Bool = run.first == lit.first || twins.first == reads.first?.row.end
-        let closes: Bool = run.last == lit.last || twins.last == reads.last?.row.end
+        // When a run is refused, the file's other rows are recorded. They must not hide the run's
+        // ends from the next attempt, which would then record its energy a second time.
+        let firsts: [Timestamp?] = [reads.first?.row.end, unmatchedEnds.first]
+        let lasts: [Timestamp?] = [reads.last?.row.end, unmatchedEnds.last]
+        let opens: Bool = run.first == lit.first || firsts.contains(twins.first)
+        let closes: Bool = run.last == lit.last || lasts.contains(twins.last)
         return bits >= (opens && closes ? Self.bitsOfWhole : Self.bitsOfPart)
     }
 
