@@ -157,4 +157,11 @@ final class Device {
     }
 
     func meter(at time: Date) -> Meter { (meters.last { $0.from <= time } ?? meters[0]).meter }
+
+    /// Divides a window at the changes of meter within it.
+    func parts(of window: Window) -> [Window] {
+        let changes = meters.map(\.from).filter { $0 > window.lowerBound && $0 < window.upperBound }
+        let times = [window.lowerBound] + changes.sorted() + [window.upperBound]
+        return zip(times, times.dropFirst()).map { $0..<$1 }
+    }
 }

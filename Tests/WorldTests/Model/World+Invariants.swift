@@ -81,18 +81,20 @@ extension World {
     }
 
     private func checkTime() {
-        var covered: [String: [Row]] = [:]
+        var covered: [String: [(part: Window, row: Row)]] = [:]
         for device in devices {
             for reading in readings(of: device) {
-                let serial = device.meter(at: reading.start).serial
-                let other = covered[serial]?.first { $0.window.overlaps(reading.stated.window) }
-                require(
-                    other == nil, .time, "two readings cover the same time of a meter",
-                    "\(serial): \(reading.stated) and \(other?.description ?? "")")
+                for part in device.parts(of: reading.stated.window) {
+                    let serial = device.meter(at: part.lowerBound).serial
+                    let other = covered[serial]?.first { $0.part.overlaps(part) }
+                    require(
+                        other == nil, .time, "two readings cover the same time of a meter",
+                        "\(serial): \(reading.stated) and \(other?.row.description ?? "")")
+                    covered[serial, default: []].append((part, reading.stated))
+                }
                 require(
                     reading.start >= device.certifiedElsewhereUntil, .time,
                     "a reading covers time that is certified elsewhere", "\(reading.stated)")
-                covered[serial, default: []].append(reading.stated)
             }
         }
     }

@@ -87,8 +87,11 @@ extension World {
         return try run("mint \(evidence.entry)", as: evidence.account)
     }
 
+    /// Takes each hour from the meter of that hour, since a replaced one may measure another plant.
     func truth(_ device: Device, _ window: Window) -> Int {
-        device.meter(at: window.lowerBound).energy(in: window, seed: seed)
+        stride(from: window.lowerBound, to: window.upperBound, by: 3_600).reduce(0) { sum, hour in
+            sum + device.meter(at: hour).energy(in: hour..<hour + 3_600, seed: seed)
+        }
     }
 
     // MARK: Files
