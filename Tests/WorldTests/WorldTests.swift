@@ -61,6 +61,15 @@ struct WorldTests {
         #expect(report.findings.isEmpty, "\(report.findings)")
     }
 
+    /// In the first story a reading spans a change of meter. In the second, a later file continues
+    /// from a counter that was refused.
+    @Test("Rare courses of a meter keep every invariant", arguments: [19_931, 20_487] as [UInt64])
+    func rareMeters(seed: UInt64) async throws {
+        let story = Story(seed: seed, isLive: true)
+        let report = try await InProcessDriver.drive { try Stage($0).play(story) }
+        #expect(report.newFindings.isEmpty, "\(report.transcript.joined(separator: "\n"))")
+    }
+
     @Test("A later credit note leaves the invoice's month as it was")
     func closedMonth() async throws {
         let actions: [Action] = [.submit, .publishPage, .openSale, .passMonth, .giveDiscount]

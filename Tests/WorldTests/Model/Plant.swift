@@ -106,6 +106,8 @@ final class Meter {
     var postings: [(plant: Plant, from: Date)]
     /// The counter values that the ledger was last given, right or wrong.
     var reported: [Date: Int] = [:]
+    /// The counter values that the owner sent, and whose readings were not recorded.
+    var refused: [Date: Int] = [:]
 
     init(_ serial: String, at plant: Plant, from: Date) {
         self.serial = serial

@@ -264,6 +264,9 @@ extension World {
         for end in mentioned.map(\.window.upperBound) {
             sheet.device.meter(at: end - 1).reported[end] = sheet.counters[end]
         }
+        for end in unmentioned.map(\.window.upperBound) {
+            sheet.device.meter(at: end - 1).refused[end] = sheet.counters[end]
+        }
         // The first counter of a file may have become the baseline, whatever became of the others.
         if let first = sheet.counters.min(by: { $0.key < $1.key }), seen.logSize > before.logSize {
             sheet.device.meter(at: first.key).reported[first.key] = first.value
@@ -289,11 +292,15 @@ extension World {
         let isStartRefused = sheet.rows.contains {
             $0.window.upperBound == window.lowerBound && !seen.readings.map(\.stated).contains($0)
         }
+        // A counter that continues from a jump counts from it, also in a later file.
+        guard let start = counters[window.lowerBound] ?? meter.refused[window.lowerBound] else {
+            return nil
+        }
         // A sold plant's successor takes the counter at the sale as its first, without a reading.
         let line = "line \(sheet.counters.keys.count { $0 < window.lowerBound } + 2)  "
         let earlier =
             isStartRefused && !outcome.text.contains(line) ? meter.reported[window.lowerBound] : nil
-        return (earlier ?? counters[window.lowerBound]).map { end - $0 }
+        return end - (earlier ?? start)
     }
 
     /// Checks that readings which stayed lost less than 1 kWh at each end of a removed run.
