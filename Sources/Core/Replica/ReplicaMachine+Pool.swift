@@ -33,10 +33,8 @@ extension ReplicaMachine {
             if isOwn { effects.append(.answer(id, .full)) }
             return false
         }
-        if isOwn, hasOthers {
-            if unshared.isOutside(id) { pool.markShared(id) }
-            unshared.add(id)
-        }
+        if isOwn, unshared.isOutside(id) { pool.markShared(id) }
+        if isOwn, hasOthers { unshared.add(id) }
         return true
     }
 

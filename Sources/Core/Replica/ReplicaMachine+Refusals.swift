@@ -48,7 +48,8 @@ extension ReplicaMachine {
     mutating func refuse(_ entry: Mempool.Entry, _ refusal: Refusal) {
         let id = entry.transaction.id
         var outcome = TransactionOutcome.refused(refusal)
-        if entry.isOwn, hasOthers, !isForGood(refusal, entry), !has(.refusesAtOnce) {
+        if entry.isOwn, !isForGood(refusal, entry), !has(.refusesAtOnce) {
+            // A lone authority asks this too, since former authorities may still have a copy.
             if entry.isShared {
                 unshared.remember(outside: id)
                 outcome = .refusedForNow(

@@ -44,6 +44,17 @@ struct SharingTests {
         if case .refused(let refusal)? = outcome { refusal.code } else { nil }
     }
 
+    /// Expects the answer to the second of two devices with one name.
+    private static func expectRefusedForNow(
+        _ outcome: ReplicaMachine.TransactionOutcome?, at place: SourceLocation = #_sourceLocation
+    ) {
+        guard case .refusedForNow(let refusal, let until)? = outcome else {
+            Issue.record("\(String(describing: outcome))", sourceLocation: place)
+            return
+        }
+        #expect(refusal.code == .externalIDInUse && until > Timestamp(0), sourceLocation: place)
+    }
+
     @Test(
         "A node that has not heard the latest refuses nothing for want of it",
         arguments: [false, true])
@@ -119,19 +130,53 @@ struct SharingTests {
         #expect(!network.isFinal(ids[loser], at: 0))
         // Also when its client asks again, though the node has let go of it.
         for _ in 0..<2 {
-            guard
-                case .refusedForNow(let refusal, let until)? =
-                    network.processes[2 * loser].outcomes[ids[loser]]
-            else {
-                Issue.record("\(String(describing: network.processes[2 * loser].outcomes))")
-                return
-            }
-            #expect(refusal.code == .externalIDInUse && until > Timestamp(0))
+            Self.expectRefusedForNow(network.processes[2 * loser].outcomes[ids[loser]])
             network.processes[2 * loser].outcomes = [:]
             try network.submit(rivals[loser], to: 2 * loser)
             try network.run(for: 5_000)
         }
         #expect(try network.audit() == [])
+    }
+
+    @Test(
+        "An authority that is left alone refuses only for now what it had passed on",
+        arguments: [2, 4])
+    func leftAlone(_ count: Int) throws {
+        let names = Array(ReplicaNetwork.names.prefix(count))
+        var network = try AuthorityChangeTests.network(names)
+        try network.start()
+        for bytes in network.sample.settling() {
+            let id = try network.submit(bytes)
+            try #require(try network.run(for: 60_000) { $0.areFinal([id]) })
+        }
+        let due = SampleNetwork.beginning / 1_000 + 60
+        for name in names.dropFirst() {
+            let removal = SampleNetwork.remove(name)
+            try AuthorityChangeTests.decide([removal], effective: due, in: &network)
+        }
+        // The rivals come in the last millisecond in which the node has company.
+        for _ in 0..<70_000 {
+            var next = network
+            try next.run(for: 1)
+            if next.processes[0].machine?.committee.count == 1 { break }
+            network = next
+        }
+        let rival = try CheckedTransaction(
+            decoding: Self.device(&network), network: network.sample.network)
+        try network.tell(.submitted([rival], isOwn: false), 0)
+        let bytes = Self.device(&network)
+        let id = try network.submit(bytes)
+        try network.run(for: 5_000)
+        #expect(network.processes[0].machine?.committee.count == 1)
+        Self.expectRefusedForNow(network.processes[0].outcomes[id])
+        network.processes[0].outcomes = [:]
+        try network.submit(bytes)
+        try network.run(for: 5_000)
+        Self.expectRefusedForNow(network.processes[0].outcomes[id])
+        // Nobody else has had this one.
+        let later = try network.submit(Self.device(&network))
+        try network.run(for: 5_000)
+        #expect(Self.refusal(network.processes[0].outcomes[later]) == .externalIDInUse)
     }
 
     @Test("Authorities that never say how far they are, of an older release, are waited for 3 s")
