@@ -167,6 +167,7 @@ extension Simulation {
             case .signsNothing: nodes[index].disk.memory = .lost
             case .signsAbove(let position):
                 nodes[index].disk.memory = .completeAbove(position)
+            case .epochStarted: relink(index)
             default: break
             }
         }

@@ -53,6 +53,14 @@ extension Simulation {
         }
     }
 
+    /// Announces a node's links again, as a real node does when its peers' roles may have changed.
+    func relink(_ index: Int) {
+        for other in nodes.indices where other != index && nodes[other].isRunning {
+            guard !links.isCut(from: other, to: index) else { continue }
+            schedule(at: now, index, .connected(other), life: nodes[index].life)
+        }
+    }
+
     /// The sets that the scenario's epochs begin with.
     var succession: Succession {
         guard !scenario.epochs.isEmpty else { return .ofState }
