@@ -49,7 +49,7 @@ extension ReplicaMachine {
         let id = entry.transaction.id
         var outcome = TransactionOutcome.refused(refusal)
         if entry.isOwn, !isForGood(refusal, entry), !has(.refusesAtOnce) {
-            // A lone authority asks this too, since former authorities may still have a copy.
+            // Even if this is the only authority now, a former one may still have a copy.
             if entry.isShared {
                 unshared.remember(outside: id)
                 outcome = .refusedForNow(

@@ -154,7 +154,7 @@ struct SharingTests {
             let removal = SampleNetwork.remove(name)
             try AuthorityChangeTests.decide([removal], effective: due, in: &network)
         }
-        // The rivals come in the last millisecond in which the node has company.
+        // The rivals come in the last millisecond before the other authorities leave.
         for _ in 0..<70_000 {
             var next = network
             try next.run(for: 1)
