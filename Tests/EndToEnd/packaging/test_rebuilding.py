@@ -5,6 +5,8 @@ most of an hour to build.
 """
 
 import os
+import pathlib
+import re
 import shutil
 
 import pytest
@@ -86,3 +88,21 @@ def test_a_wrong_file_is_refused_before_the_build(clone):
     assert "is not drec's Debian package" in package(clone, "--compare", clone / "Package.swift").stderr
     assert package(clone, "--compare", "a.deb", "--no-sandbox").returncode == 64
     assert not (clone / ".build-compare").exists()
+
+
+def test_the_compiler_knows_the_pass_that_the_package_turns_off(folder):
+    """Swift ignores the name of a pass that it does not have, so a new toolchain could make builds vary again."""
+    [option] = re.findall(r"-sil-disable-pass=[\w-]+", pathlib.Path(ROOT, "Network/package").read_text())
+    source = folder / "Sum.swift"
+    source.write_text("""public func sum(_ values: [Int], _ count: Int) -> Int {
+        var total = 0
+        for index in 0..<count { total &+= values[index] }
+        return total
+    }""")
+
+    def compiled(*options):
+        return processes.run(["swiftc", "-O", "-parse-as-library", "-emit-sil", source, *options], check=True).stdout
+
+    usual = compiled()
+    assert compiled("-Xllvm", "-sil-disable-pass=unknown") == usual
+    assert compiled("-Xllvm", option) != usual
