@@ -194,3 +194,19 @@ def test_an_unexpected_skip_fails_only_with_strict_skips(folder, kind):
     assert (lenient.returncode, "2 skipped" in lenient.stdout) == (0, True), lenient.stdout
     assert (strict.returncode, "1 skipped" in strict.stdout) == (1, True), strict.stdout
     assert "Unexpected skip" in strict.stdout
+
+
+def test_the_compiler_keeps_expanded_macros_out_of_the_shared_temporary_folder(folder):
+    """Another user's folder there cannot be written, and the compiler then leaves stray files in the clone."""
+    for name in ("clone/Network/Build", "clone/.build", "shared"):
+        (folder / name).mkdir(parents=True)
+    wrapper = shutil.copy(os.path.join(ROOT, "Network/Build/swift-frontend"), folder / "clone/Network/Build")
+    source = folder / "Sum.swift"
+    source.write_text("import Testing\n@Test func sum() async { #expect(1 + 1 == 2) }\n")
+    target = json.loads(processes.run(["swift", "-print-target-info"], check=True).stdout)
+    resources = pathlib.Path(target["paths"]["runtimeResourcePath"])
+    settings = [f"TMPDIR={folder / 'shared'}", f"DREC_SWIFT_FRONTEND={resources.parents[1] / 'bin/swift-frontend'}"]
+    processes.run(["env", *settings, "swiftc", "-c", "-parse-as-library", "-gline-tables-only", source,
+                   "-driver-use-frontend-path", wrapper, "-resource-dir", resources], cwd=folder, check=True)
+    saved = {path.parent.parent for path in folder.glob("**/@__swiftmacro_*")}
+    assert saved == {folder / "clone/.build"}
