@@ -13,7 +13,8 @@ extension ReadImport {
     {
         let earlier: [ExternalID: Int] = shifts
         shifts = [:]
-        guard recorded.payments == nil else { return records }
+        // Paid periods of equal length have equal energy, so equal values show no shift.
+        guard recorded.channel != .paymentEvent else { return records }
         // A fleet's daily file has too few rows to show a shift, and needs no request.
         var counts: [ExternalID: Int] = earlier.mapValues { _ in 2 }
         for record in records { counts[record.externalID, default: 0] += 1 }
