@@ -121,29 +121,39 @@ package struct RecordPayments: Routine {
         for row in try await unpaidReadings(of: devices, books) {
             done[row.device]?.remove(contentsOf: row.start..<row.end)
         }
-        let windows: [DeviceWindow] = try await context.client.derivedWindows(
-            in: devices.flatMap { device in
-                new[device.id, default: []].map {
-                    DeviceWindow(device, start: $0.lowerBound, end: $0.upperBound, wattHours: 0)
-                }
-            })
+        let periods: [DeviceWindow] = devices.flatMap { device in
+            new[device.id, default: []].map {
+                DeviceWindow(device, start: $0.lowerBound, end: $0.upperBound, wattHours: 0)
+            }
+        }
+        let refused: [DeviceWindow: ImportProblem] = try await context.client.recordOpenParts(
+            of: periods
+        ) { try await submit($0, of: owner, key) }
         var problem: Phrase?
+        for (window, refusal) in refused {
+            done[window.device.id]?.remove(contentsOf: window.start..<window.end)
+            problem = Phrase(sentences: [
+                Phrase("Refused: {devices}.", ["devices": "\(window.device.id)"]), refusal.phrase,
+            ])
+        }
+        try await save(done, of: devices, planned: new, addsUp: addsUp, at: now)
+        return problem
+    }
+
+    /// - Returns: the refused windows.
+    private func submit(_ windows: [DeviceWindow], of owner: AccountID, _ key: SigningKey)
+        async throws -> [DeviceWindow: ImportProblem]
+    {
+        var refused: [DeviceWindow: ImportProblem] = [:]
         for batch in windows.batched(upTo: Self.batchSize) {
             let result: WindowImport = try await .init(
                 batch, replaces: false, isDerived: true,
                 Signer(client: context.client, account: owner, keys: [key], path: ""))
             try await context.issueOnRelease(
                 result.entriesUnderReview.sorted(), of: owner, with: key)
-            for (window, refusal) in result.refused {
-                done[window.device.id]?.remove(contentsOf: window.start..<window.end)
-                problem = Phrase(sentences: [
-                    Phrase("Refused: {devices}.", ["devices": "\(window.device.id)"]),
-                    refusal.phrase,
-                ])
-            }
+            refused.merge(result.refused) { $1 }
         }
-        try await save(done, of: devices, planned: new, addsUp: addsUp, at: now)
-        return problem
+        return refused
     }
 
     private func unpaidReadings(of devices: [DeviceWindow.Device], _ books: [DeviceID: PaymentBook])

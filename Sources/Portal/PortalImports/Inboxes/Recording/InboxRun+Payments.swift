@@ -104,9 +104,8 @@ extension InboxRun {
                 let books: [DeviceID: PaymentBook] = try PaymentBook.load(devices.map(\.id), db)
                 return try sites.compactMap { try payer($0, books, adding: adding, db) }
             }
-            let windows: [DeviceWindow] = try await client.derivedWindows(
-                in: payers.flatMap { $0.windows($0.new) })
-            try await store.save(try await recorder.record(windows), of: connection)
+            let periods: [DeviceWindow] = payers.flatMap { $0.windows($0.new) }
+            try await store.save(try await recorder.record(paid: periods), of: connection)
             let overstated: [Finding] = try await overstatedReadings(of: payers)
             try await store.queue.write { db in
                 for payer in payers { try save(payer, db) }

@@ -42,15 +42,20 @@ struct WindowRecorder: Sendable {
         -> [DeviceWindow: Outcome]
     {
         var outcomes: [DeviceWindow: Outcome] = [:]
-        for (owner, owned) in Dictionary(grouping: windows, by: \.device.owner) {
+        for (owner, batch) in Self.batches(of: windows) {
+            try await record(batch, of: owner, doubts: doubts, &outcomes)
+        }
+        return outcomes
+    }
+
+    /// Each batch fits into one transaction.
+    static func batches(of windows: [DeviceWindow]) -> [(AccountID, [DeviceWindow])] {
+        Dictionary(grouping: windows, by: \.device.owner).flatMap { owner, owned in
             let sorted: [DeviceWindow] = owned.sorted {
                 ($0.device.number, $0.start) < ($1.device.number, $1.start)
             }
-            for batch in sorted.batched(upTo: Self.batchSize) {
-                try await record(batch, of: owner, doubts: doubts, &outcomes)
-            }
+            return sorted.batched(upTo: batchSize).map { (owner, $0) }
         }
-        return outcomes
     }
 
     /// A suspension may have ended, or a buyer may have returned the D-RECs.
@@ -60,7 +65,11 @@ struct WindowRecorder: Sendable {
         while case let due = try await store.findings(
             of: connection.id, where: "due <= \(now) LIMIT \(Self.batchSize)"), !due.isEmpty
         {
-            try await store.save(try await record(due.map(\.window)), of: connection)
+            let windows: [DeviceWindow] = due.map(\.window)
+            let outcomes: [DeviceWindow: Outcome] =
+                connection.inboxKind == .payments
+                ? try await retry(paid: windows) : try await record(windows)
+            try await store.save(outcomes, of: connection)
         }
     }
 
@@ -128,7 +137,7 @@ struct WindowRecorder: Sendable {
     }
 
     /// - Returns: the refused windows. A refusal of the whole account stops no other account.
-    private func submit(_ windows: [DeviceWindow], of owner: AccountID, replaces: Bool)
+    func submit(_ windows: [DeviceWindow], of owner: AccountID, replaces: Bool)
         async throws -> [DeviceWindow: ImportProblem]
     {
         let client: NodeClient = context.client
