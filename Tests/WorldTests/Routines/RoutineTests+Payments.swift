@@ -153,6 +153,30 @@ extension RoutineTests {
         }
     }
 
+    @Test(arguments: [(4, [0..<4]), (-1, [])])
+    func `a refused payment is no longer listed for the days after its device was closed`(
+        closedOn: Int, expected: [Range<Int>]
+    ) async throws {
+        try await TestMember.run { member in
+            let first = member.ago(30)
+            let inbox = try await member.addInbox("payments")
+            let device = try await member.addLantern("SHS-1")
+            try await member.drec("device suspend \(device) --reason other", as: .initiative)
+            try await inbox.pay(payment(1, "SHS-1", first, ["days_active": "10"]))
+            #expect(try await member.store.findings(of: inbox.id, where: "TRUE").count == 1)
+
+            let closing = "\(first.advanced(by: closedOn))T10:00:00Z"
+            try await member.drec("device reinstate \(device)", as: .initiative)
+            try await member.drec(
+                "device close \(device) --effective \(closing) --yes", as: .owner)
+            try await member.pass(days: 2)
+            #expect(
+                try await member.readings(of: device).keys.sorted()
+                    == paidPeriods(expected, after: first))
+            #expect(try await member.store.findings(of: inbox.id, where: "TRUE").isEmpty)
+        }
+    }
+
     @Test(arguments: overlaps)
     func `a paid period is completed if another source records a part of it meanwhile`(
         filed: Range<Int>, expected: [Range<Int>]
