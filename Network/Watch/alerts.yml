@@ -121,7 +121,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} cannot send mail"
-          do: "journalctl -u drec-node has the mail program's error; mail is dropped after three days"
+          do: "journalctl -u drec-node has the mail program's error; the mail stays queued"
       - alert: DrecSourceFails
         expr: drec_troubles{kind="source"} > 0
         for: 1h

@@ -47,6 +47,37 @@ struct MailTests {
         }
     }
 
+    @Test(arguments: [
+        ("msmtp: server message: 550 5.1.1 <ann@hill.example>: User unknown", true),
+        ("msmtp: message du serveur : 550-5.2.1 The account is inactive", true),
+        ("556 5.1.10 Recipient address has null MX", true), ("553 #5.1.3 Bad syntax", true),
+        ("msmtp: server message: 550 relay not permitted", false),
+        ("554 5.7.1 Relay access denied", false), ("450 4.1.1 Unverified address", false),
+        ("553 5.1.8 Sender's domain not found", false), ("552 5.2.2 Mailbox full", false),
+        ("l'expéditeur Drec@north.example n'est pas accepté : 550 5.1.1 Unknown", false),
+        ("cannot connect to 5.1.1.7", false), ("550 5.1.11 Unassigned", false), ("", false),
+    ])
+    func `only a permanent status about the destination blames the recipient`(
+        complaint: String, blames: Bool
+    ) {
+        #expect(MailEvidence(sender: "drec@north.example").blamesRecipient(complaint) == blames)
+    }
+
+    @Test func `other mail proves a recipient at fault only on three later days`() {
+        let evidence = MailEvidence(sender: "drec@north.example")
+        let day = Timestamp.secondsPerDay
+        for number: UInt64 in 11...20 {
+            evidence.noteSuccess(to: "staff@North.example", at: number * day)
+        }
+        for time in [10 * day + 9, 30 * day, 30 * day + 1, 31 * day] {
+            evidence.noteSuccess(to: "bea@buyer.example", at: time)
+            #expect(!evidence.othersGotThrough(since: 10 * day))
+        }
+        evidence.noteSuccess(to: "bea@buyer.example", at: 40 * day)
+        #expect(evidence.othersGotThrough(since: 10 * day))
+        #expect(!evidence.othersGotThrough(since: 30 * day))
+    }
+
     @Test func `plain English is not encoded`() {
         let text = message(Phrase("Your account was created"), in: .english)
         #expect(

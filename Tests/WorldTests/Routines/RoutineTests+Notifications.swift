@@ -165,6 +165,9 @@ extension RoutineTests {
             for account in [TestAccount.owner, .neighbour] { try await member.notify(account, 1) }
             try await member.runUntilIdle()
             #expect(try recipients() == "3@hill.example\n")
+            // No age is a reason to drop mail.
+            try await member.store.write("UPDATE delivery SET made = made - 30 * 86400")
+            try await member.retry()
             try installMailProgram(refusing: "nobody")
             for _ in 1...2 {
                 try await member.retry()

@@ -11,7 +11,7 @@ struct DeliveryQueue: Routine {
         case mail, webhooks
     }
 
-    /// A message is abandoned if it still fails at this age.
+    /// A webhook stops if a message still fails at this age.
     static let retrySeconds: UInt64 = 3 * Timestamp.secondsPerDay
     /// A recipient with a backlog then makes room for others.
     private static let turnSeconds: UInt64 = 10
@@ -61,8 +61,9 @@ struct DeliveryQueue: Routine {
             try Task.checkCancellation()
             return try await fail(delivery, error, at: now)
         }
-        if case .webhook(let id) = delivery.recipient {
-            try await store.noteSuccess(ofWebhook: id, at: now)
+        switch delivery.recipient {
+        case .mail(let address): channels.mailer?.evidence.noteSuccess(to: address, at: now)
+        case .webhook(let id): try await store.noteSuccess(ofWebhook: id, at: now)
         }
         try await store.remove(delivery)
     }
@@ -93,21 +94,30 @@ struct DeliveryQueue: Routine {
 
     private func fail(_ delivery: Delivery, _ error: any Error, at now: UInt64) async throws {
         let failure: String = "\(error)".limited(to: 200)
-        let isFinal: Bool = error is Rejection || now >= delivery.made + Self.retrySeconds
+        let isFinal: Bool = error is Rejection || hasFailedTooLong(delivery, at: now)
         if delivery.recipient.isMail {
             context.logger.warning(
                 "mail", metadata: ["error": "\(failure)", "retry": "\(!isFinal)"])
         }
-        if !isFinal {
+        guard isFinal else {
             let pause: UInt64 = min(3_600, 5 << (2 * min(delivery.failures, 5)))
-            try await store.postpone(delivery, until: now + pause, because: failure)
-        } else if case .webhook(let id) = delivery.recipient {
-            try await store.stop(webhook: id, because: failure, at: now)
-        } else {
-            if case .mail(let address) = delivery.recipient, error is Rejection {
-                try await store.noteRejection(of: address, at: Timestamp(now))
-            }
+            return try await store.postpone(delivery, until: now + pause, because: failure)
+        }
+        switch delivery.recipient {
+        case .webhook(let id): try await store.stop(webhook: id, because: failure, at: now)
+        case .mail(let address):
+            try await store.noteRejection(of: address, at: Timestamp(now))
             try await store.remove(delivery)
+        }
+    }
+
+    /// A webhook's server is its recipient's own. The mail server is everybody's.
+    private func hasFailedTooLong(_ delivery: Delivery, at now: UInt64) -> Bool {
+        switch delivery.recipient {
+        case .webhook: now >= delivery.made + Self.retrySeconds
+        case .mail:
+            delivery.hasExpired(at: now)
+                || channels.mailer?.evidence.othersGotThrough(since: delivery.made) == true
         }
     }
 }

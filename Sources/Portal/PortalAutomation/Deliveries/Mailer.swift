@@ -10,11 +10,13 @@ package struct Mailer: Sendable {
     /// Reads a message from standard input, as `sendmail -t` does.
     private let program: String
     let sender: String
+    let evidence: MailEvidence
 
     /// - Parameter sender: nil for `drec@` the portal's host.
     package init(program: String, address: String, sender: String?) {
         self.sender = sender ?? "drec@\(URL(string: address)?.host() ?? "localhost")"
         self.program = program
+        evidence = MailEvidence(sender: self.sender)
     }
 
     func send(_ message: MailMessage) async throws {
@@ -31,11 +33,7 @@ package struct Mailer: Sendable {
         }
         guard !status.isSuccess else { return }
         let failure: String = "the mail program ended with \(status): \(complaint.singleLine)"
-        // Exit codes 65 and 67 are about this one message. But msmtp also ends with 65 after
-        // a delay (4xx), a refused sender, or a refusal to relay (5.7.x).
-        if [.exited(65), .exited(67)].contains(status),
-            !complaint.contains(/message: 4\d\d|envelope from|[ -]5\.7\.\d/)
-        {
+        if evidence.blamesRecipient(complaint) {
             throw DeliveryQueue.Rejection(description: failure)
         }
         throw ClientFailure.failed(failure)

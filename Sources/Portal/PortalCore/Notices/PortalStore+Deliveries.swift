@@ -44,6 +44,13 @@ package struct Delivery: Sendable {
         self.row = row
         self.failures = failures
     }
+
+    /// Whether it confirms an address with a link that no longer works.
+    package func hasExpired(at now: UInt64) -> Bool {
+        guard case .mail(_, _, let path, _) = content else { return false }
+        return path.hasPrefix(PortalURL.emailConfirmation.text)
+            && now >= made + PortalStore.confirmationSeconds
+    }
 }
 
 extension PortalStore {

@@ -35,7 +35,7 @@ struct RunningPortal: Sendable {
             troubles.append(
                 NodeTrouble(
                     .mail, "mail cannot be sent; the oldest has waited \(age)",
-                    advice: "Look for \"mail\" in the log. Mail is dropped after three days."))
+                    advice: "Look for \"mail\" in the log. The mail stays queued."))
         }
         troubles += health.failingDatabases.map {
             NodeTrouble(
