@@ -71,6 +71,15 @@ package struct CommandHelp: Decodable, Sendable {
 
     /// All commands and groups below the root.
     package static func all(inDump json: String) throws -> [CommandHelp] {
-        try JSONDecoder().decode(Dump.self, from: Data(json.utf8)).command.descendants
+        try root(inDump: json).descendants
+    }
+
+    /// The root's options and flags, without their dashes.
+    package static func optionNames(inDump json: String) throws -> [String] {
+        try root(inDump: json).arguments?.compactMap(\.preferredName?.name) ?? []
+    }
+
+    private static func root(inDump json: String) throws -> CommandHelp {
+        try JSONDecoder().decode(Dump.self, from: Data(json.utf8)).command
     }
 }

@@ -28,7 +28,7 @@ enum Misspelling {
     /// - Returns: the lines of a message, or nil if no unknown option resembles a known one.
     static func ofOption(in arguments: [String]) -> [String]? {
         let (command, rest) = DRECCommand.command(for: arguments)
-        guard let options = try? HelpDump.optionNames(of: command),
+        guard let options = try? CommandHelp.optionNames(inDump: command._dumpHelp()),
             let typed = longOptions(in: rest).first(where: { !options.contains($0) }),
             let meant = Spelling.closest(to: typed, among: options)
                 ?? options.first(where: { $0 == String(typed.dropLast()) })
