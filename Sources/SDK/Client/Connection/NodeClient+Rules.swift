@@ -44,21 +44,20 @@ extension NodeClient {
 
     /// Reviews before this time cover no readings; nil if no approvals are announced.
     package func startOfApprovals() async throws -> Timestamp? {
-        let changes: [V1.ParametersChange] = try await all(.parameters).filter {
-            $0.status != .pending && Rules($0.parameters).storesApprovals
-        }
+        let changes: [V1.ParametersChange] = try await parameterChanges(with: \.storesApprovals)
         return changes.contains { $0.parameters.approvalsFrom > 0 }
             ? changes.map(\.effective).min() : nil
     }
 }
 
 extension ActionName {
-    /// Whether clients sign it under any rules. Members need their votes, seats and keys to bring
-    /// in newer rules, and neither a stolen key nor wrong personal data can wait for that.
+    /// Whether clients sign it under any rules. Members need their accounts, votes, seats and keys
+    /// to bring in newer rules, and neither a stolen key nor wrong personal data can wait for that.
     var isSignedUnderOldRules: Bool {
         switch self {
         case .setParameters, .cancelPending, .proposeAuthorityChange, .approveAuthorityChange,
-            .withdrawAuthorityChange, .joinAuthorities, .changeKeys, .takeOver, .commitProfile:
+            .withdrawAuthorityChange, .joinAuthorities, .approveAccount, .changeKeys, .takeOver,
+            .commitProfile:
             true
         default: false
         }

@@ -7,10 +7,14 @@ package import Wire
 extension NodeClient {
     /// The time from which the network's rules have had a difference; nil if they lack it.
     func start(of difference: (Rules) -> Bool) async throws -> Timestamp? {
+        try await parameterChanges(with: difference).map(\.effective).min()
+    }
+
+    /// The parameters that are or were in force with a difference of the rules.
+    func parameterChanges(with difference: (Rules) -> Bool) async throws -> [V1.ParametersChange] {
         try await all(.parameters).filter {
             $0.status != .pending && difference(Rules($0.parameters))
         }
-        .map(\.effective).min()
     }
 
     /// Each country's latest yield, even if it is still pending.
