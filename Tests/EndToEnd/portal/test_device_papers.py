@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import datetime
+import pathlib
 import re
 
 from harness.document_author import DocumentAuthor
@@ -82,6 +83,34 @@ class DevicePaperTests(PortalNetwork):
             papers = f"/my/papers/{self.send_papers(owner, device, reviewer)}"
             self.assertEqual(shown | private(user, papers), expected)
             self.assertEqual(private(judge, papers), expected)
+
+    def test_a_reviewer_sees_what_was_sent_and_only_while_it_needs_it(self):
+        (_, owner), (reviewer, auditor) = self.register("developer"), self.register("auditor")
+        device, judge = self.roof(owner), self.member("curious", auditor)
+        addresses = [ADDRESS]
+
+        def change_address():
+            addresses.append(f"Weaver Road {len(addresses)}")
+            table = pathlib.Path(self.path("devices.csv")).read_text().replace(ADDRESS, addresses[-1])
+            self.drec("device", "import", self.write("moved.csv", table), "--update", *owner)
+
+        def visible(papers):
+            status, _, page = judge.ask("GET", f"/my/papers/{papers}")
+            self.assertEqual(status, 200)
+            return [address for address in addresses if address in page]
+
+        declined = self.send_papers(owner, device, reviewer)
+        change_address()
+        self.assertEqual(visible(declined), [ADDRESS])
+        self.drec("review", "reject", declined, "--note", "Unreadable", *auditor)
+        self.assertEqual(visible(declined), [])
+        ignored, approved = (self.send_papers(owner, device, reviewer) for _ in range(2))
+        self.assertEqual(visible(ignored), [addresses[1]])
+        self.drec("review", "approve", approved, *auditor)
+        change_address()
+        self.assertEqual((visible(ignored), visible(approved)), ([], [addresses[1]]))
+        self.drec("review", "approve", approved, "--revoke", "yes", *auditor)
+        self.assertEqual((visible(ignored), visible(approved)), ([], []))
 
     def test_an_owner_withdraws_one_local_day(self):
         owner = self.register("developer")[1]

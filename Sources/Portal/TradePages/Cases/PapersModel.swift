@@ -24,7 +24,7 @@ struct PapersModel {
     var flagged: Set<DeviceID> = []
     var reports: [DeviceID: ScreenReport] = [:]
     var pageNumber: Int = 1
-    /// The private fields of the shown devices, for their owner and its chosen reviewer.
+    /// The private fields of the shown devices as they were sent, for their owner and reviewer.
     var profiles: [DeviceID: [String: String]] = [:]
     /// The first days of waiting energy that the usual first day would leave out.
     var earlyDays: [Timestamp] = []
@@ -124,13 +124,23 @@ struct PapersModel {
 
     /// An owner shows these by naming a device. Anybody could name another's, though.
     mutating func loadProfiles(on page: some VisitorPage) async throws {
+        let papers: V1.DocumentHeader = thread.first.header
         let named: DeviceRanges? = thread.first.devices()
-        let own: [DeviceID] = shown.filter {
-            $0.owner == thread.first.header.author && named?.contains($0.id) == true
-        }.map(\.id)
-        profiles = try await Dictionary(
-            uniqueKeysWithValues: zip(
-                own, page.pages.node.deviceProfiles(own, page.context.clock.now)))
+        var visible: [V1.Device] = shown.filter {
+            $0.owner == papers.author && named?.contains($0.id) == true
+        }
+        if case let reviewer = page.visitor.account, reviewer != papers.author {
+            let isActive: Bool = try await page.pages.node.chain.read {
+                try $0.ledgerState.standing(ofReviewer: reviewer) == .active
+            }
+            let access: ReviewerAccess = .init(
+                reviewer: reviewer, papers: papers, declined: declined)
+            visible = isActive ? visible.filter(access.includes) : []
+        }
+        let numbers: [DeviceID] = visible.map(\.id)
+        let fields: [[String: String]] = try await page.pages.node.deviceProfiles(
+            numbers, page.context.clock.now, papers.entry)
+        profiles = Dictionary(uniqueKeysWithValues: zip(numbers, fields))
     }
 
     private mutating func findWaiting(among named: DeviceRanges, on page: some VisitorPage)

@@ -86,9 +86,9 @@ extension HostNode {
                 try await store.read { try $0.devices(withProfiles: roots) }
             },
             ownedDevices: { owner in try await store.read { try $0.devices(ownedBy: owner) } },
-            deviceProfiles: { devices, time in
+            deviceProfiles: { devices, time, entry in
                 let roots: [Digest] = try await store.read {
-                    try $0.profileRoots(ofDevices: devices, at: time)
+                    try $0.profileRoots(ofDevices: devices, at: time, asOf: entry)
                 }
                 return try await profiles.values(of: roots).map { $0 ?? [:] }
             },
