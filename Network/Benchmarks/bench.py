@@ -36,6 +36,7 @@ sys.dont_write_bytecode = True
 
 import beside  # noqa: E402
 from harness import processes  # noqa: E402 (beside.py made it known)
+from harness.founding import founding_options  # noqa: E402
 
 AUTHORITIES = 4
 CLIENTS = beside.CLIENTS
@@ -184,7 +185,8 @@ def figures(name, said):
 def network(drec, work, number=0):
     """Four authorities that run: the seller, the buyer and the nodes."""
     net = work / "net"
-    run(drec, "network", "new", net, "--name", "bench", "--authorities", AUTHORITIES, *ports(number))
+    run(drec, "network", "new", net, "--name", "bench", "--authorities", AUTHORITIES, *ports(number),
+        *founding_options(drec, is_trial=True))
     nodes = [Node(drec, net / f"node-{index}") for index in range(AUTHORITIES)]
     try:
         for node in nodes:

@@ -66,7 +66,9 @@ class Fleet:
         ports = [f"--{name}-port={self.port + index}" for index, name in enumerate(("public", "member", "peer"))]
         if self.is_paid_for:
             ports.append(f"--portal-port={self.port + 3}")
-        self.run("network", "new", str(self.folder), "--authorities", "1", *ports)
+        # Releases before 0.13.0 lack the option, and create a trial network without it.
+        trial = ["--trial"] if "--trial" in self.run("network", "new", "--help") else []
+        self.run("network", "new", str(self.folder), "--authorities", "1", *trial, *ports)
         with subprocess.Popen(
             [self.program, "network", "up", str(self.folder)], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
         ) as node:

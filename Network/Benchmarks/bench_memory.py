@@ -32,7 +32,7 @@ class Site:
         options = f"--public-port {port} --member-port {port + 1} --portal-port {port + 2}"
         if observers:
             options += f" --observers {observers} --peer-port {port + 3}"
-        self.drec(f"network new net {options}")
+        self.drec(f"network new net --trial {options}")
         names = ["node-0", *(f"observer-{number}" for number in range(observers))]
         self.nodes = {name: self.start(name) for name in names}
 

@@ -70,7 +70,7 @@ def found(drec, folder):
     public, member = processes.free_ports(2)
     environment = dict(os.environ, DREC_PUBLIC=f"http://127.0.0.1:{public}",
                        DREC_MEMBER=f"http://127.0.0.1:{member}")
-    processes.run([drec, "network", "new", folder / "net", "--public-port", str(public),
+    processes.run([drec, "network", "new", folder / "net", "--trial", "--public-port", str(public),
                    "--member-port", str(member)], check=True)
     processes.start([drec, "network", "up", folder / "net", "--log-level", "warning"],
                     stdin=subprocess.DEVNULL)

@@ -75,7 +75,7 @@ class Fleet:
             origin = os.path.dirname(json.loads(text)["node"]["data"])
             self.config.write_text(text.replace(origin, str(self.folder)))
         else:
-            self.run("network", "new", str(self.folder))
+            self.run("network", "new", str(self.folder), "--trial")
             with self.serving():
                 self.populate()
             shutil.copytree(self.folder, kept.with_suffix(".new"), dirs_exist_ok=True)

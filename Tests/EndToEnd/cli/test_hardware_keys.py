@@ -66,7 +66,7 @@ class HardwareKeyTests(RunningNetwork):
         self.drec("network", "join", folder, "--network", "solar", "--name", "first", "--legal-name", "First",
                   "--country", "ZAF", "--address", "127.0.0.1:7600", "--initiative", "--account-key", self.uri())
         self.assertEqual(sorted(os.listdir(f"{folder}/keys")), ["log.key", "takeover.key", "tls.key", "vote.key"])
-        said = self.drec("genesis", "compose", f"{folder}/genesis.json", f"{folder}/join.json", "--production").stderr
+        said = self.drec("genesis", "compose", f"{folder}/genesis.json", f"{folder}/join.json").stderr
         self.assertEqual([line for line in said.splitlines() if "unsafe" in line],
                          ["unsafe: one key governs: add members with seats"])
         with open(f"{folder}/genesis.json", encoding="utf-8") as file:

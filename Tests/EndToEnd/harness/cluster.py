@@ -12,6 +12,7 @@ import urllib.request
 
 from harness import processes
 from harness.notifications import await_notifications
+from harness.founding import founding_options
 from harness.processes import PATIENCE, free_ports, poll
 from harness.settings import DREC
 
@@ -263,7 +264,7 @@ class Network:
     def __init__(self, folder, authorities=4, observers=1, trial_because=None):
         self.directory = os.path.join(folder, "net")
         self.drec("network", "new", self.directory, "--authorities", str(authorities),
-                  "--observers", str(observers), *([] if trial_because else ["--production"]))
+                  "--observers", str(observers), *founding_options(DREC, bool(trial_because)))
         names = ([f"node-{number}" for number in range(authorities)]
                  + [f"observer-{number}" for number in range(observers)])
         ports = iter(free_ports(3 * len(names)))

@@ -14,6 +14,7 @@ from harness.cluster import bare_environment
 from harness.kill_steps import build_library
 from harness.notifications import await_notifications
 from harness.portal_client import Client
+from harness.founding import purpose_options
 from harness.processes import PATIENCE, poll
 from harness.settings import DREC, ROOT
 
@@ -178,7 +179,10 @@ class Consortium:
             f"join-{name}.json": self.members[name].home / "member/join.json" if name in names else ""
             for name in ("first", "south", "east", "west")
         }
-        for seat in self.first.authority.json(manual("Install", "genesis compose", requests))["authorities"]:
+        # The upgrade tests begin on the previous release.
+        options = purpose_options(self.first.authority.drec("genesis compose --help").stdout, is_trial=False)
+        compose = " ".join([manual("Install", "genesis compose", requests), *options])
+        for seat in self.first.authority.json(compose)["authorities"]:
             member = self.members[seat["name"]]
             member.account = seat["account"]
             member.receive(self.first, "genesis.json", "peers.json")

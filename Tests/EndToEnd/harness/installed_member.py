@@ -10,6 +10,7 @@ import signal
 import urllib.request
 
 from harness import processes
+from harness.founding import purpose_options
 from harness.processes import PATIENCE, free_ports, poll
 
 
@@ -33,7 +34,9 @@ class InstalledMember:
         self.redeemed = []
         self.drec(f"network join member --network solar --name south --legal-name Southern --country ZAF "
                   f"--address 127.0.0.1:{peer} --initiative")
-        self.drec("genesis compose genesis.json member/join.json")
+        # The main job has readings with fixed dates, and no reviewer.
+        trial = shlex.join(purpose_options(self.drec("genesis compose --help"), is_trial=True))
+        self.drec(f"genesis compose genesis.json member/join.json {trial}")
         self.drec("node init node --genesis genesis.json --vote-key member/keys/vote.key "
                   "--tls-key member/keys/tls.key --log-key member/keys/log.key --peers peers.json")
 

@@ -6,6 +6,7 @@ import urllib.error
 import urllib.request
 
 from harness import processes
+from harness.founding import founding_options
 from harness.processes import PATIENCE, free_port, poll
 from harness.settings import DREC
 
@@ -22,7 +23,7 @@ class Network:
         self.process = None
         self.public, self.member = free_port(), free_port()
         self.run("network", "new", directory, "--public-port", str(self.public),
-                 "--member-port", str(self.member), *founding, *([] if trial_because else ["--production"]))
+                 "--member-port", str(self.member), *founding, *founding_options(self.program, bool(trial_because)))
 
     def environment(self):
         return dict(os.environ, DREC_PUBLIC=f"http://127.0.0.1:{self.public}",

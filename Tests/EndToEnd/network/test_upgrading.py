@@ -15,6 +15,7 @@ import urllib.request
 import pytest
 
 from harness import processes
+from harness.founding import founding_options
 from harness.processes import poll
 from harness.settings import DREC
 from harness.transfer_load import TransferLoad
@@ -40,7 +41,8 @@ class Network:
         peers = first + 8
         processes.run(
             [program, "network", "new", self.net, "--authorities", "4", "--public-port", str(first),
-             "--member-port", str(first + 1), "--peer-port", str(peers)], check=True)
+             "--member-port", str(first + 1), "--peer-port", str(peers), *founding_options(program, is_trial=True)],
+            check=True)
         self.public = [first + 2 * index for index in range(4)]
         self.nodes = {}
         for index in range(4):

@@ -28,7 +28,7 @@ private final class CouncilStage {
             .write(toFile: folder + "/yields.csv", atomically: false, encoding: .utf8)
         driver.setClock(to: Story.winter - 10 * .day)
         let made = try driver.run([
-            "network", "new", folder + "/net", "--authorities", "4", "--production", "--yields",
+            "network", "new", folder + "/net", "--authorities", "4", "--yields",
             folder + "/yields.csv",
         ])
         guard made.isAccepted else { throw WorldError(made.text) }

@@ -101,7 +101,7 @@ final class Stage {
     }
 
     private func createNetwork(in folder: String, rules: Int) throws {
-        try demand(driver.run(["network", "new", folder + "/net"]))
+        try demand(driver.run(["network", "new", folder + "/net", "--trial"]))
         // New networks get the newest rules, and pause between blocks.
         try String(contentsOfFile: folder + "/net/genesis.json", encoding: .utf8)
             .replacing(/"rules":\d+/, with: "\"rules\":\(rules)")

@@ -57,11 +57,18 @@ final class BenchCluster: Sendable {
             "--peer-port", "\(peerPort)",
         ]
         let log: String = folder + "/command.log"
-        let process: Process = try start(program, arguments, log: log, over: link)
-        while process.isRunning { usleep(10_000) }
-        guard process.terminationStatus == 0 else {
-            throw ClientFailure.failed("the network could not be created:\n\(LogFile.end(of: log))")
+        func output(of arguments: [String]) throws -> String {
+            let process: Process = try start(program, arguments, log: log, over: link)
+            while process.isRunning { usleep(10_000) }
+            guard process.terminationStatus == 0 else {
+                throw ClientFailure.failed(
+                    "the network could not be created:\n\(LogFile.end(of: log))")
+            }
+            return try String(contentsOfFile: log, encoding: .utf8)
         }
+        // Releases before 0.13.0 lack the option, and create a trial network without it.
+        let knowsTrial: Bool = try output(of: ["network", "new", "--help"]).contains("--trial")
+        _ = try output(of: arguments + (knowsTrial ? ["--trial"] : []))
     }
 
     /// As in production, except that the initiative governs alone and reviewers have no limit.

@@ -55,7 +55,8 @@ struct NetworkSafety {
 
     var risks: [Risk] {
         let production: String =
-            isFounded ? "run drec parameters set --production" : "give --production"
+            isFounded
+            ? "run drec parameters set --production" : "create the network without --trial"
         var risks: [Risk] = []
         func add(_ problem: String, _ remedy: String, if isUnsafe: Bool) {
             if isUnsafe { risks.append(Risk(problem: problem, remedy: remedy)) }

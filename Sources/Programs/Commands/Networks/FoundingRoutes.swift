@@ -9,15 +9,7 @@ struct FoundingRoutes: ParsableArguments {
     var programmes: String?
     @Option(help: "EDM, the units of account, that the initiative has: all that will ever exist.")
     var units: UnitsArgument?
-    @Flag(help: "Shared control, a week's notice, approvals of energy, and yields by country.")
-    var production = false
-
-    /// The consequence of founding a network with or without approvals.
-    var purpose: String {
-        production
-            ? "energy beyond the allowances waits for a reviewer's approval"
-            : "this network is for trials: without --production it issues unreviewed energy"
-    }
+    @Flag var purpose: NetworkPurpose = .production
 
     /// Nil if no option is given; the genesis file then omits the section.
     func routes() throws -> GenesisDocument.Routes? {
@@ -34,13 +26,5 @@ struct FoundingRoutes: ParsableArguments {
             routes.units = [share]
         }
         return routes
-    }
-}
-
-extension GenesisDocument {
-    /// Adds the packaged yields unless it has others.
-    mutating func useProductionSettings() throws {
-        useProductionParameters()
-        if yields.isEmpty { yields = try YieldTable.packaged() }
     }
 }

@@ -34,7 +34,7 @@ extension GenesisCommand {
             var document = try GenesisFile.document(
                 composing: requests, founded: founded?.timestamp ?? SystemClock.now,
                 yields: yields, routes: try founding.routes())
-            if founding.production { try document.useProductionSettings() }
+            try document.adoptSettings(for: founding.purpose)
             let addresses = Dictionary(
                 requests.map { ($0.name, $0.address) },
                 uniquingKeysWith: { first, _ in first })
@@ -79,7 +79,7 @@ extension GenesisCommand {
             for (authority, account) in members {
                 Output.line("\(account)  \(authority.name)  \(addresses[authority.name] ?? "")")
             }
-            Output.line(founding.purpose)
+            Output.line(founding.purpose.consequence)
             let count: Int = document.authorities.count
             if Quorum.size(among: count) == count {
                 Output.line("the network stops if one authority fails; four tolerate one failure")

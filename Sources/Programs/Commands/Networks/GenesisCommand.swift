@@ -39,7 +39,7 @@ struct GenesisCommand: AsyncParsableCommand {
                 tls: try KeyFile.load(tlsKey, option: "--tls-key").publicKey,
                 log: try KeyFile.load(logKey, option: "--log-key").publicKey, yields: yields,
                 routes: try founding.routes())
-            if founding.production { try document.useProductionSettings() }
+            try document.adoptSettings(for: founding.purpose)
             try GenesisFile.write(document, to: file)
             let answer: CanonicalJSON = [
                 "network": .string(name), "hash": .string(document.hash.hex),

@@ -30,7 +30,7 @@ package struct LocalNetwork: Equatable, Sendable {
         /// CSV of yields.
         package var yields: String?
         package var routes: GenesisDocument.Routes?
-        package var isProduction: Bool = false
+        package var purpose: NetworkPurpose = .production
         /// Ports of the first node; the others take free ones after them.
         package var publicPort: Int
         package var memberPort: Int
@@ -70,7 +70,7 @@ package struct LocalNetwork: Equatable, Sendable {
         let ports = try PortPlan.ports(of: plan)
         let yields = try plan.yields.map { try YieldTable.yields(in: $0) } ?? []
         let keys = try (0..<plan.authorities).map { _ in
-            try JoinRequest.Keys.random(withTakeoverKey: plan.isProduction)
+            try JoinRequest.Keys.random(withTakeoverKey: plan.purpose == .production)
         }
         let document = try document(plan, keys, yields, founded)
         if let violation = document.violation { throw ClientFailure.failed("\(violation)") }
@@ -115,7 +115,7 @@ package struct LocalNetwork: Equatable, Sendable {
                     voteKey: keys.vote.publicKey, tlsKey: keys.tls.publicKey,
                     logKey: keys.log.publicKey)
             }, parameters: GenesisDocument.newParameters, yields: yields, routes: plan.routes)
-        if plan.isProduction { try document.useProductionSettings() }
+        try document.adoptSettings(for: plan.purpose)
         return document
     }
 

@@ -11,10 +11,10 @@ extension NetworkCommand {
             abstract: "Create a network in a new directory.",
             discussion: """
                 Creates keys, the genesis file, addresses and a directory for each node, all \
-                on this machine: for trials and tests. If members create a network together, each \
-                makes its own keys: see drec network join.
+                on this machine. If members create a network together, each makes its own keys: \
+                see drec network join.
 
-                Example: drec network new my-network --authorities 4 --observers 1
+                Example: drec network new my-network --trial --authorities 4 --observers 1
                 """)
         @Argument(help: "The directory; it must not exist.") var directory: String
         @Option(help: "The network's name.") var name = "local"
@@ -49,7 +49,7 @@ extension NetworkCommand {
                 publicPort: publicPort, memberPort: memberPort, peerPort: peerPort,
                 portalPort: portalPort)
             plan.routes = try founding.routes()
-            plan.isProduction = founding.production
+            plan.purpose = founding.purpose
             let document = try LocalNetwork.found(plan, in: directory, at: WallClock.command.now)
             let nodes = try LocalNetwork(directory: directory).nodes().map {
                 (node: $0, addresses: try $0.addresses())
@@ -79,9 +79,9 @@ extension NetworkCommand {
                     "\(node.name)  public \(addresses.publicURL)"
                         + "  member \(addresses.memberURL)\(peers)")
             }
-            Output.line(founding.purpose)
+            Output.line(founding.purpose.consequence)
             let safety: NetworkSafety = NetworkSafety(document)
-            if founding.production { Output.line(safety.summary) }
+            if founding.purpose == .production { Output.line(safety.summary) }
             if !safety.risks.isEmpty {
                 Output.line("unsafe: " + safety.risks.map(\.problem).joined(separator: "; "))
             }

@@ -112,8 +112,8 @@ enum Choice {
 extension ArgumentHelp {
     static var yields: ArgumentHelp {
         """
-        CSV of countries' yields, such as Genesis/yields.csv. Without it or --production, every \
-        country has 2000 kWh per kWp a year.
+        CSV of countries' yields, like Genesis/yields.csv. Other countries have the packaged \
+        yields, or with --trial 2000 kWh per kWp a year.
         """
     }
 

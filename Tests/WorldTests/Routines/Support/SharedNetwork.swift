@@ -35,7 +35,9 @@ struct SharedNetwork: SuiteTrait, TestScoping {
     }
 
     private func createNetwork(in folder: String, _ clock: MovableClock) async throws {
-        try await clock.run(["network", "new", folder + "/net", "--programmes", Self.programmes])
+        try await clock.run([
+            "network", "new", folder + "/net", "--trial", "--programmes", Self.programmes,
+        ])
         // New networks pause between blocks.
         try String(contentsOfFile: folder + "/net/genesis.json", encoding: .utf8)
             .replacing(/IntervalMilliseconds":\d+/, with: "IntervalMilliseconds\":1")
