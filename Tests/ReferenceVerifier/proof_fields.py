@@ -237,6 +237,7 @@ MESSAGES = {
     },
     "SubmitReads": {
         1: ("defer_mint", "bool"), 2: ("replaces", ["ReplacedReads"]), 3: ("counters", ["CorrectedCounter"]),
+        4: ("uses_allowance", "bool"),
     },
     "SubmitEvidence": {
         1: ("corrects", "u64"), 2: ("corrected", "ReadColumns"), 3: ("rows", ["RowRun"]),
@@ -255,7 +256,7 @@ MESSAGES = {
         1: ("entry", "u64"), 2: ("rows", "packed32"), 3: ("later", ["PlacedRows"]),
     },
     "Mint": {
-        1: ("evidence", "u64"), 2: ("owner", "u64"),
+        1: ("evidence", "u64"), 2: ("owner", "u64"), 3: ("uses_allowance", "bool"),
     },
     "Trade": {
         1: ("ranges", ["Range"]), 2: ("to", "u64"),

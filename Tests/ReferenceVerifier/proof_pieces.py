@@ -135,6 +135,7 @@ VERSIONS = [
     {"TransactionBody": [116, 117], "Event": range(33, 38)},
     {},
     {"TransactionBody": [99], "Event": [38, 40]},
+    {},
     {}]
 SIXTH = {"DeviceRegistration": [3, 4], "CloseDevice": [3], "SubmitReads": [2, 3], "SubmitEvidence": [3, 4],
          "Reserve": [9], "RoutePolicy": [8], "OpenProject": [4], "ReadsWithdrawn": [6], "EnergyPlaced": [5],
@@ -142,6 +143,7 @@ SIXTH = {"DeviceRegistration": [3, 4], "CloseDevice": [3], "SubmitReads": [2, 3]
          "VerificationValue": [12, 13, 14]}
 NINTH = {"Mint": [2], "ProjectCreated": [4], "ReadsAccepted": [5], "EnergyPlaced": [6, 7], "ProjectValue": [9],
          "LotValue": [5, 6], "DeviceDetails": [15], "WithdrawReads": [3]}
+ELEVENTH = {"SubmitReads": [4], "Mint": [3]}
 # By message and name of a field, the version that knows it first.
 SINCE = {message: {proof_fields.MESSAGES[message][number][0]: place + 1
                    for place, known in enumerate(VERSIONS) for number in known.get(message, ())}
@@ -171,7 +173,7 @@ ACCOUNT, DEVICE, LOT, DETAILS = (
 PACKED = ("packed", "packed32", "packedEnum")
 DEFAULTS = {"u64": 0, "u32": 0, "enum": 0, "bool": False, "bytes": b"", "text": "", **dict.fromkeys(PACKED, b"")}
 ADDED = {(version, id(MESSAGES[name])): numbers
-         for version, fields in ((6, SIXTH), (9, NINTH)) for name, numbers in fields.items()}
+         for version, fields in ((6, SIXTH), (9, NINTH), (11, ELEVENTH)) for name, numbers in fields.items()}
 
 
 def has_field_of(version, schema, message):

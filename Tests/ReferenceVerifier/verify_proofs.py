@@ -122,7 +122,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         need(isinstance(network, str) and re.fullmatch("[0-9a-f]{64}", network), "no network")
         self.network = bytes.fromhex(network)
         self.depth = "readings"
-        if self.version in (6, 7, 9, 10) and isinstance(subject, dict) and "depth" in subject:
+        if self.version in (6, 7, 9, 10, 11) and isinstance(subject, dict) and "depth" in subject:
             self.depth, *named = members(subject, "depth", "kind", "id")
             need(self.depth in ("issuance", "holdings", "totals") and named[0] in ("drecs", "redemption"), "no depth")
         else:
@@ -160,7 +160,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         digits = "(0|[1-9][0-9]{0,19})"
         self.is_part = kind in ("energy", "devices")
         known = {8: ("energy", "devices"), 9: ("claims", "energy", "devices", "drecs", "redemption", "device"),
-                 10: ("energy", "drecs", "redemption")}
+                 10: ("energy", "drecs", "redemption"), 11: ("energy", "drecs", "redemption")}
         need(kind in known.get(self.version, ("drecs", "redemption", "account", "device")),
              "a subject of another version")
         if kind == "claims":

@@ -111,6 +111,8 @@ package struct Rules: Sendable {
     package var countsOtherDraws: Bool { number >= 10 }
     package var takesEnergyOfSampledDevices: Bool { number >= 10 }
 
+    package var spendsAllowanceOnRequest: Bool { number >= 11 }
+
     /// The number of the rules that brought a difference.
     static func first(with difference: KeyPath<Rules, Bool>) -> UInt64 {
         UInt64(ParameterBounds.rules.count { !Rules(number: $0)[keyPath: difference] })

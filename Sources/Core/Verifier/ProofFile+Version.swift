@@ -29,6 +29,8 @@ extension ProofFile {
         case ninth
         /// A registry's certificates in escrow, too.
         case tenth
+        /// Submissions and mints that ask to spend allowance, too.
+        case eleventh
 
         package static func < (left: Version, right: Version) -> Bool {
             left.rawValue < right.rawValue
@@ -41,7 +43,16 @@ extension ProofFile {
 extension ProtoTransactionBody {
     /// The first version of the format that knows all of it; nil for what is in no proof.
     package var proofVersion: ProofFile.Version? {
-        actionVersion.map { statesPanels ? .ninth : hasSixthVersionField ? .sixth : $0 }
+        guard !usesAllowance else { return .eleventh }
+        return actionVersion.map { statesPanels ? .ninth : hasSixthVersionField ? .sixth : $0 }
+    }
+
+    private var usesAllowance: Bool {
+        switch action {
+        case .submitReads(let action): action.usesAllowance
+        case .mint(let action): action.usesAllowance
+        default: false
+        }
     }
 
     private var statesPanels: Bool {

@@ -12,7 +12,7 @@ extension ProofSubject {
     func isKnown(to version: ProofFile.Version) -> Bool {
         if case .account = self { return version < .eighth }
         if version == .ninth { return true }
-        if version == .tenth { return hasEnergy }
+        if version >= .tenth { return hasEnergy }
         return partVersion == (version < .eighth ? nil : version)
     }
 

@@ -2648,6 +2648,9 @@ package nonisolated struct ProtoSubmitReads: Sendable {
   /// only with replaces; ascending by device
   package var counters: [ProtoCorrectedCounter] = []
 
+  /// issue unapproved rows as declared; from rules 11 on
+  package var usesAllowance: Bool = false
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2779,6 +2782,9 @@ package nonisolated struct ProtoMint: Sendable {
 
   /// of the readings, if another account sends this; from rules 9 on
   package var owner: UInt64 = 0
+
+  /// issue unapproved rows as declared; from rules 11 on
+  package var usesAllowance: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3887,7 +3893,7 @@ package nonisolated struct ProtoDeclare: Sendable {
 }
 
 /// From now on the account's energy waits for an approval, and is not issued as declared.
-/// From rules 10 on.
+/// From rules 10 on. It has no effect from rules 11 on, under which that energy waits anyway.
 package nonisolated struct ProtoWaiveAllowance: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -6758,7 +6764,7 @@ nonisolated extension ProtoHandOverMeter: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoSubmitReads: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SubmitReads"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}defer_mint\0\u{1}replaces\0\u{1}counters\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}defer_mint\0\u{1}replaces\0\u{1}counters\0\u{3}uses_allowance\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -6769,6 +6775,7 @@ nonisolated extension ProtoSubmitReads: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 1: try { try decoder.decodeSingularBoolField(value: &self.deferMint) }()
       case 2: try { try decoder.decodeRepeatedMessageField(value: &self.replaces) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.counters) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.usesAllowance) }()
       default: break
       }
     }
@@ -6784,6 +6791,9 @@ nonisolated extension ProtoSubmitReads: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.counters.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.counters, fieldNumber: 3)
     }
+    if self.usesAllowance != false {
+      try visitor.visitSingularBoolField(value: self.usesAllowance, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -6791,6 +6801,7 @@ nonisolated extension ProtoSubmitReads: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.deferMint != rhs.deferMint {return false}
     if lhs.replaces != rhs.replaces {return false}
     if lhs.counters != rhs.counters {return false}
+    if lhs.usesAllowance != rhs.usesAllowance {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -7032,7 +7043,7 @@ nonisolated extension ProtoPlacedRows: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension ProtoMint: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Mint"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}evidence\0\u{1}owner\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}evidence\0\u{1}owner\0\u{3}uses_allowance\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -7042,6 +7053,7 @@ nonisolated extension ProtoMint: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.evidence) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.owner) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.usesAllowance) }()
       default: break
       }
     }
@@ -7054,12 +7066,16 @@ nonisolated extension ProtoMint: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if self.owner != 0 {
       try visitor.visitSingularUInt64Field(value: self.owner, fieldNumber: 2)
     }
+    if self.usesAllowance != false {
+      try visitor.visitSingularBoolField(value: self.usesAllowance, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoMint, rhs: ProtoMint) -> Bool {
     if lhs.evidence != rhs.evidence {return false}
     if lhs.owner != rhs.owner {return false}
+    if lhs.usesAllowance != rhs.usesAllowance {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -5,7 +5,11 @@ import PortalImports
 /// Choices as the fields of a form, or as the parameters of a token's request.
 extension ReadChoices {
     package static let names =
-        ReadChoice.allCases.flatMap(\.fieldNames) + [clientsName, groupingName, waitName]
+        ReadChoice.allCases.flatMap(\.fieldNames) + [
+            clientsName, groupingName, waitName, declaredName,
+        ]
+    package static let declaredName: String = "declared"
+    /// The opposite of ``declaredName``, and the default.
     package static let waitName: String = "wait"
     package static let clientsName = "clients"
     package static let groupingName = "groupEvidence"
@@ -29,7 +33,7 @@ extension ReadChoices {
         }
         roles = assigned.isEmpty ? nil : Dictionary(assigned) { $1 }
         servesClients = lookup(Self.clientsName).first == "yes" ? true : nil
-        waits = lookup(Self.waitName).contains("yes") ? true : nil
+        usesAllowance = lookup(Self.declaredName).contains("yes") ? true : nil
         groupsEvidence = lookup(Self.groupingName).first == "yes" ? true : nil
     }
 

@@ -132,7 +132,8 @@ struct Farm {
             device: DeviceID(try device(view)), start: Timestamp(start),
             end: Timestamp(start + 3_600), energy: WattHours(10_000), kind: .history)
         return Submission(
-            action: .submitReads(.init()), signers: ["farm"], reads: [row], isValid: isValid)
+            action: .submitReads(.with { $0.usesAllowance = true }), signers: ["farm"],
+            reads: [row], isValid: isValid)
     }
 
     private func suspension(_ reason: ProtoSuspensionReason, _ view: Governor.View) throws

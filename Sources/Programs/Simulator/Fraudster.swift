@@ -66,7 +66,9 @@ struct Fraudster {
         switch step {
         case .submit:
             return try [
-                Submission(action: .submitReads(.init()), signers: ["mirage"], reads: [row(view)]),
+                Submission(
+                    action: .submitReads(.with { $0.usesAllowance = true }), signers: ["mirage"],
+                    reads: [row(view)]),
                 document(.evidence, by: "mirage", to: approver, view),
             ]
         case .approve:

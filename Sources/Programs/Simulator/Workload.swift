@@ -135,7 +135,7 @@ struct Workload {
         switch step {
         case 0:
             return note(
-                .submitReads(ProtoSubmitReads()), as: developer, by: ["developer"],
+                .submitReads(.with { $0.usesAllowance = true }), as: developer, by: ["developer"],
                 reads: [read(1, 12_345)])
         case 1:
             return note(
@@ -146,11 +146,11 @@ struct Workload {
                     }), as: developer, by: ["developer"])
         case 3:
             return note(
-                .submitReads(ProtoSubmitReads()), as: developer, by: ["developer"],
+                .submitReads(.with { $0.usesAllowance = true }), as: developer, by: ["developer"],
                 reads: [read(3, Workload.wrongEnergy)])
         case 4:
             return note(
-                .submitReads(ProtoSubmitReads()), as: developer, by: ["developer"],
+                .submitReads(.with { $0.usesAllowance = true }), as: developer, by: ["developer"],
                 reads: [read(2, Workload.wrongEnergy)])
         case 5:
             defer { day += 1 }

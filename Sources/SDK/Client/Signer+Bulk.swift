@@ -119,6 +119,7 @@ extension Signer {
     }
 
     private func sign(_ submissions: [Submission], channel: ProtoChannel) async throws -> [Data] {
+        let submissions: [Submission] = try await withAllowanceChoice(submissions, channel: channel)
         var body = try await body(for: submissions, channel)
         var next: [Nonce] = []
         for key in keys { next.append(try await nextNonce(of: key)) }

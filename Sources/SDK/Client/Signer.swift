@@ -14,6 +14,8 @@ package struct Signer: Sendable {
     package let path: String
     /// Whether the user has accepted the doubts that ``DoubleCountingGuard`` raises.
     package var isConfirmed = false
+    /// Whether the owner has asked to issue unapproved energy as declared, which is permanent.
+    package var usesAllowance: Bool = false
 
     /// What ``forManyTransactions()`` has asked the node.
     private var knownGenesis: GenesisDocument?
@@ -97,8 +99,10 @@ package struct Signer: Sendable {
         channel: ProtoChannel = .cli, itemsOf list: String? = nil,
         sending: (Data) throws -> Void = { _ in }
     ) async throws -> FinalReceipt {
-        var body = try await body(for: [Submission(action: action, reads: reads)], channel)
-        body.action = action
+        let chosen: [Submission] = try await withAllowanceChoice(
+            [Submission(action: action, reads: reads)], channel: channel)
+        var body = try await body(for: chosen, channel)
+        body.action = chosen.first?.action
         var gap: UInt64 = 0
         var tries = 0
         var hasWaited: Bool = false

@@ -127,7 +127,7 @@ package struct Business: Sendable {
         case .share: try await share(&input)
         case .extend: try await extend(&input)
         case .closeDevices: try await closeDevices(&input)
-        case .issue: try await issueAll()
+        case .issue: try await issueAll(&input)
         case .withdrawReadings: try await withdrawReadings(&input)
         case .acceptReservation: try await answerReservation(&input, declines: false)
         case .declineReservation: try await answerReservation(&input, declines: true)

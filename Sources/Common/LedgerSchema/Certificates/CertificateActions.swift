@@ -14,6 +14,7 @@ package enum CertificateActions {
             $0.replaces
         }
         Field("counters", "Corrected counters", counters) { $0.counters }
+        Field("usesAllowance", "Uses the allowance", Kind.flag.later { !$0 }) { $0.usesAllowance }
     }
 
     private static let replaced = Fields<ProtoReplacedReads>("ReplacedReads") {
@@ -68,6 +69,7 @@ package enum CertificateActions {
         Field("owner", "Owner", Kind.account.later, about: "If another account sent it.") {
             $0.owner
         }
+        Field("usesAllowance", "Uses the allowance", Kind.flag.later { !$0 }) { $0.usesAllowance }
     }
 
     static let trade = Action(

@@ -174,7 +174,8 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .publishInspection: [.confirmed]
         case .appeal, .uphold, .dismiss: [.note]
         case .replace: [.devices, .settled]
-        case .paid, .withdraw, .reinstate, .extend, .share, .issue, .closeDevices: []
+        case .issue: [.declared]
+        case .paid, .withdraw, .reinstate, .extend, .share, .closeDevices: []
         }
     }
 

@@ -16,7 +16,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case removePhotos, consent, files
     case to, subject, thread, replaces, commitment, revoke, from, meters
     case device, reason, owner, takeoverKey, allowRecovery
-    case recall, confirmed, ownAttributes, declineOthers, settled
+    case recall, confirmed, ownAttributes, declineOthers, settled, declared
     case inspection, draws, producer, buyer, deadline, outcome, supported
     case irec, irecPrice, tradeAccount, notTraded, facility, attested, certificates, anyYear
     case client, creditAddsUp, addDevices, watts, deviceCount
@@ -38,7 +38,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .firstDay, .lastDay, .day, .from, .until, .deadline: .day
         case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters,
             .confirmed, .ownAttributes, .declineOthers, .settled, .irec, .notTraded, .attested,
-            .anyYear, .creditAddsUp:
+            .anyYear, .creditAddsUp, .declared:
             .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         case .minGrade: .choice(ProtoGrade.choices)
@@ -181,6 +181,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     }
 
     private static let programHelp: [RequestField: String] = [
+        .declared: "Also issue unapproved energy, as far as the allowance goes. It stays declared.",
         .sale: "The number of a sale, or of one of its documents.",
         .page: "The number of a project page.", .document: "The document's number.",
         .region: "Regions with commas, such as east-africa,south-asia.",

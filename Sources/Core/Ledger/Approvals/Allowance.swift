@@ -30,8 +30,9 @@ extension StateReader {
             sponsorKey: .limit(of: sponsor, year: CivilDay(time).year))
         let used: ProtoLimitValue =
             try message(ProtoLimitValue.self, for: allowance.ownKey) ?? .init()
+        let isWaived: Bool = used.waived && !Rules(parameters).spendsAllowanceOnRequest
         // Nobody has approved an intermediary, so anybody could make more of them.
-        guard !used.waived, let giver = try account(sponsor), giver.kind != .intermediary,
+        guard !isWaived, let giver = try account(sponsor), giver.kind != .intermediary,
             giver.status == .active
         else { return allowance }
         let sponsored: UInt64 =
@@ -44,6 +45,12 @@ extension StateReader {
 }
 
 extension BlockExecution {
+    /// Whether a transaction of the owner's side spends allowance.
+    func spendsAllowance(isRequested: Bool) throws -> Bool {
+        if isRequested { try requireRules(\.spendsAllowanceOnRequest, "uses_allowance") }
+        return isRequested || !rules.spendsAllowanceOnRequest
+    }
+
     mutating func spend(_ allowance: Allowance) throws {
         guard allowance.spent > 0 else { return }
         var own: ProtoLimitValue = try limit(allowance.ownKey)
@@ -54,7 +61,6 @@ extension BlockExecution {
         set(shared, for: allowance.sponsorKey)
     }
 
-    /// A field of the submission would be in its proofs, which older verifiers would then refuse.
     mutating func waiveAllowance(of id: AccountID) throws {
         try authorise(.metering, for: id)
         var own: ProtoLimitValue = try limit(.limit(of: id, year: 0))

@@ -11,7 +11,8 @@ package enum RowOutcome: Hashable, Sendable {
 
 /// Previews of grades, by the code that grades a submission.
 extension BlockExecution {
-    /// The outcome of each row if the rules accept it. The rows state their windows and energy.
+    /// The outcome of each row if the rules accept it, and its owner asks to spend allowance. The
+    /// rows state their windows and energy.
     ///
     /// - Parameter spent: the Wh of allowance that earlier rows of the same preview would take.
     package mutating func dryRun(grading rows: [ReadRow], of owner: AccountID, spent: UInt64) throws
@@ -29,7 +30,8 @@ extension BlockExecution {
             try spend(allowance)
         }
         var intake: ReadIntake = .init(owner: owner, network: context.network)
-        let grades: RowGrades = try grade(windows, waited: nil, .onArrival, intake: &intake)
+        let grades: RowGrades = try grade(
+            windows, waited: nil, .onArrival, spendsAllowance: true, intake: &intake)
         let restrictions: Restrictions? = try restrictions(of: owner)
         return try windows.enumerated().map { row, window in
             guard grades.waiting.contains(row) else {
@@ -40,13 +42,13 @@ extension BlockExecution {
         }
     }
 
-    /// The readings that would be issued now, among some that are not issued yet.
-    package mutating func dryRun(issuing windows: [ReadWindow], of owner: AccountID, byOwner: Bool)
+    /// The readings that a mint would issue now without allowance, among some that are not issued.
+    package mutating func dryRun(issuing windows: [ReadWindow], of owner: AccountID)
         throws -> [ReadWindow]
     {
         var intake: ReadIntake = .init(owner: owner, network: context.network)
         let grades: RowGrades = try grade(
-            windows, waited: nil, byOwner ? .byOwner : .byOther, intake: &intake)
+            windows, waited: nil, .byMint, spendsAllowance: false, intake: &intake)
         return windows.indices.filter { !grades.waiting.contains($0) }.map { windows[$0] }
     }
 }

@@ -22,22 +22,20 @@ struct RowGrades {
     func facility(of row: Int) -> PoolID? { facilities.isEmpty ? nil : facilities[row] }
 }
 
-/// Energy is issued if an approval covers it or an allowance has room, and waits otherwise (L48).
+/// Energy waits until an approval covers it, or its owner spends allowance on it (L48).
 extension BlockExecution {
     /// The occasion on which rows are graded.
     enum Issuance {
         /// The owner's submission. Only then is energy signed.
         case onArrival
-        /// A mint by the owner's side, which may spend allowance.
-        case byOwner
-        case byOther
+        case byMint
     }
 
     /// Also keeps the allowances, and the waiting energy of the intake's devices.
     ///
     /// - Parameter waited: the rows that wait; nil if no entry has placed the submission yet.
     mutating func grade(
-        _ windows: [ReadWindow], waited: RowMarks?, _ issuance: Issuance,
+        _ windows: [ReadWindow], waited: RowMarks?, _ issuance: Issuance, spendsAllowance: Bool,
         intake: inout ReadIntake
     ) throws -> RowGrades {
         var result: RowGrades = RowGrades()
@@ -46,7 +44,7 @@ extension BlockExecution {
         result.facilities = Array(repeating: nil, count: windows.count)
         var allowance: Allowance? = try state.allowance(
             of: intake.owner, context.parameters, at: context.time)
-        if issuance == .byOther { allowance?.left = 0 }
+        if !spendsAllowance { allowance?.left = 0 }
         let restrictions: Restrictions? = try restrictions(of: intake.owner)
         for (row, window) in windows.enumerated() {
             guard waited?.contains(row) ?? true else {

@@ -14,9 +14,10 @@ extension BlockExecution {
         let isFirst: Bool = evidence.mintedAt == 0
         let evidenced: [ReadWindow] = transaction.reads.map { ReadWindow($0) }
         var intake: ReadIntake = ReadIntake(owner: owner, network: context.network)
+        let spends: Bool = try spendsAllowance(isRequested: action.usesAllowance)
         let grades: RowGrades = try grade(
-            evidenced, waited: isFirst ? nil : RowMarks(evidence.waiting),
-            action.owner == 0 ? .byOwner : .byOther, intake: &intake)
+            evidenced, waited: isFirst ? nil : RowMarks(evidence.waiting), .byMint,
+            spendsAllowance: spends && action.owner == 0, intake: &intake)
         if grades.placed.isEmpty, !grades.waiting.isEmpty {
             if let refusal = grades.suspension { throw refusal }
             // The owner's first mint ends the deferral, so that an approval issues the rows.

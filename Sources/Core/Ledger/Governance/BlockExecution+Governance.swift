@@ -20,7 +20,7 @@ package enum ParameterBounds {
     private static let largestLimit: UInt64 = 1_000_000_000_000_000
 
     /// Up to which number this program knows the rules.
-    package static let rules: ClosedRange<UInt64> = 0...10
+    package static let rules: ClosedRange<UInt64> = 0...11
 
     /// The name of the first parameter that is out of bounds, or nil.
     package static func violation(in value: ProtoParameters) -> String? {

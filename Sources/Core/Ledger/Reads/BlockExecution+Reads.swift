@@ -34,6 +34,7 @@ extension BlockExecution {
         let account = try authorise(.metering, for: id)
         guard account.kind.mayOwnDevices else { throw Refusal(.accountKindNotPermitted, "account") }
         guard let transaction else { return }
+        let spends: Bool = try spendsAllowance(isRequested: action.usesAllowance)
         // From these rules on the mint has the windows, however the rows told them.
         let keepsWindows = rules.bindsDeferredWindows
         var intake = ReadIntake(
@@ -53,7 +54,9 @@ extension BlockExecution {
         if intake.isHeld { intake.leaveToReview() }
         windows = intake.windows
         let grades: RowGrades? =
-            action.deferMint ? nil : try grade(windows, waited: nil, .onArrival, intake: &intake)
+            action.deferMint
+            ? nil
+            : try grade(windows, waited: nil, .onArrival, spendsAllowance: spends, intake: &intake)
         write(intake)
         var accepted = ProtoReadsAccepted()
         accepted.readsRoot = transaction.body.readsRoot

@@ -84,7 +84,7 @@ extension ChainAccess {
         for evidence in try openEvidence(of: owner) where evidence.value.isOpenToOthers {
             let windows: [ReadWindow] = try unissuedWindows(of: evidence)
             guard windows.contains(where: { devices.contains($0.device) }) else { continue }
-            for window in try trial.dryRun(issuing: windows, of: owner, byOwner: false) {
+            for window in try trial.dryRun(issuing: windows, of: owner) {
                 issued += window.energy.rawValue
             }
         }

@@ -125,7 +125,7 @@ struct ProgressReader {
         } else {
             add(windows, to: \.blocked)
         }
-        for window in try trial.dryRun(issuing: windows, of: owner, byOwner: !isCounted) {
+        for window in try trial.dryRun(issuing: windows, of: owner) {
             guard let index = indices[window.device] else { continue }
             let energy: UInt64 = min(window.energy.rawValue, devices[index].blocked)
             devices[index].blocked -= energy

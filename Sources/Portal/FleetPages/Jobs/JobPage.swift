@@ -140,7 +140,7 @@ struct JobPage: VisitorPage {
         guard let seen, job.state == .preview else { return nil }
         // These two are chosen with the confirmation, after the preview.
         var choices: ReadChoices = file.choices
-        choices.waits = job.choices.waits
+        choices.usesAllowance = job.choices.usesAllowance
         let shown: UploadedFile = .init(
             path: jobs.files.file(job.id), account: job.account, choices: choices,
             replaces: file.replaces && job.kind == .reads)

@@ -60,7 +60,7 @@ struct IssuanceView {
         }
         if needsApproval {
             sentences.append(
-                tr("Beyond a small allowance, energy waits until a reviewer approves its device."))
+                tr("Energy waits until a reviewer approves its device, and then gets its grade."))
         }
         return .sentences(sentences)
     }
@@ -111,16 +111,17 @@ struct IssuanceView {
         let label =
             found.corrections.before > 0 || model.replaces && found.counts[.unchecked] != nil
             ? tr("Correct these readings")
-            : isExact && count > 0 && found.issuance.declaredWattHours == nil
+            : isExact && count > 0 && found.issuance.declaredWattHours == nil && !needsApproval
                 ? tr("Issue {count} D-REC", plural: "Issue {count} D-RECs", count: count)
                 : tr("Record these readings")
         var fields =
             model.choices.hidden + .hidden(JobPage.signatureName, found.outline.signature ?? "")
         fields += .hidden(ConfirmationPage.previewName, model.figures)
-        if found.issuance.declaredWattHours != nil {
+        if needsApproval || found.issuance.declaredWattHours != nil {
             fields += .check(
-                ReadChoices.waitName, "yes",
-                tr("Let such energy wait for its approval, from now on"), isOn: false)
+                ReadChoices.declaredName, "yes",
+                tr("Do not wait: issue what my allowance covers as Declared, the lowest grade"),
+                isOn: false)
         }
         if model.replaces { fields += .hidden("replace", "yes") }
         return .confirmation(.form(model.job.url, label, fields))

@@ -27,9 +27,12 @@ extension TokenRequest {
         if let other = query.filled.first(where: { !known.contains($0.name) }) {
             throw TokenProblem(.badRequest, unknown: other.name, among: known)
         }
-        // A misspelt yes must not spend the allowance.
-        guard ["", "yes", "no"].contains(query[ReadChoices.waitName]) else {
-            throw TokenProblem(.badRequest, "wait must be yes or no.")
+        let opposites: [String] = [ReadChoices.waitName, ReadChoices.declaredName]
+        if let name = opposites.first(where: { !["", "yes", "no"].contains(query[$0]) }) {
+            throw TokenProblem(.badRequest, "\(name) must be yes or no.")
+        }
+        guard !opposites.allSatisfy({ query[$0] == "yes" }) else {
+            throw TokenProblem(.badRequest, "Give wait=yes or declared=yes, not both.")
         }
         if isDryRun { return try await dryRun(kind, for: account, query) }
         let path = jobs.files.temporary()

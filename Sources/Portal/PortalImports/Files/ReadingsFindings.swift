@@ -108,7 +108,8 @@ extension ReadingsFindings {
         let changes = forecast.corrections.map(\.change)
         summarise(changes)
         let all = try await findDevices(forecast, excessive: excessive)
-        try await findOwners(of: all, forecast, waits: upload.choices.waits == true, client)
+        try await findOwners(
+            of: all, forecast, usesAllowance: upload.choices.usesAllowance == true, client)
         result.expect(issuance)
         proposedZone = try await LocalZone.proposal(
             for: forecast, chosen: upload.choices.timeZone, client)
@@ -174,9 +175,9 @@ extension ReadingsFindings {
     }
 
     private mutating func findOwners(
-        of devices: [Device], _ forecast: ReadForecast, waits: Bool, _ client: NodeClient
+        of devices: [Device], _ forecast: ReadForecast, usesAllowance: Bool, _ client: NodeClient
     ) async throws {
-        let issuance = try await forecast.issuance(waits: waits)
+        let issuance = try await forecast.issuance(usesAllowance: usesAllowance)
         let names = try await client.names(of: devices.compactMap(\.owner))
         for case (let id?, let owned) in Dictionary(grouping: devices, by: \.owner) {
             owners.append(

@@ -65,8 +65,10 @@ private struct JobRecorder {
         recorded.source = job.channel
         let plan = ReadImport.Plan(
             replaces: job.replaces, isQuiet: true, corrects: job.evidence,
-            groupsEvidence: job.choices.groupsEvidence == true, waits: job.choices.waits == true)
-        let importer = try await ReadImport(signer, recorded: recorded, plan: plan) { [context] in
+            groupsEvidence: job.choices.groupsEvidence == true)
+        var sender: Signer = signer
+        sender.usesAllowance = job.choices.usesAllowance == true
+        let importer = try await ReadImport(sender, recorded: recorded, plan: plan) { [context] in
             context.signer($0).carryPath
         }
         var refused = JobRefusals()
@@ -88,7 +90,7 @@ private struct JobRecorder {
         }
         if job.replaces { try await recorded.forgetCorrectedPayments() }
         if let payers = recorded.paymentImport?.payers {
-            try await keep(payers, of: job, signer)
+            try await context.keep(payers, of: job.account, key: signer.storableKey())
         }
         var result: ImportResult = .init(totals, of: file, recorded)
         if let warning { result.notes.append(warning.phrase) }
@@ -97,14 +99,6 @@ private struct JobRecorder {
         try files.save(
             refused.summary, rows: file.text(of: refused.reasons, for: refused.language),
             ofJob: job.id)
-    }
-
-    private func keep(_ payers: [PaymentImport.Payer], of job: Job, _ signer: Signer) async throws {
-        let key: SigningKey = try signer.storableKey()
-        for owner in Set(payers.map(\.device.owner)) where job.choices.waits == true {
-            try await context.signer(owner, key).waiveAllowance(channel: job.channel)
-        }
-        try await context.keep(payers, of: job.account, key: key)
     }
 
     func devices(_ job: Job, _ signer: Signer) async throws {

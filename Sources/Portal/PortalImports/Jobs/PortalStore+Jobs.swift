@@ -261,7 +261,7 @@ extension ReadChoices {
         choices.sheet = nil
         choices.languageCode = nil
         choices.servesClients = nil
-        choices.waits = nil
+        choices.usesAllowance = nil
         return choices
     }
 }

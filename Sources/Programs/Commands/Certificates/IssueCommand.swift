@@ -17,11 +17,17 @@ struct IssueCommand: AsyncParsableCommand {
 
             Example: drec issue --all --key developer.key --account A2
             """)
+    static let declaredHelp: String = """
+        Issue energy without an approval now, as far as your allowance goes. It keeps the lowest \
+        grade for good.
+        """
+
     @OptionGroup var signing: SigningOptions
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
     @Argument(help: "Files of the readings.") var files: [String] = []
     @Flag(help: "Issue all your readings that are deferred, were released, or wait.") var all =
         false
+    @Flag(help: ArgumentHelp(IssueCommand.declaredHelp)) var declared: Bool = false
     @OptionGroup var reading: ReadFileOptions
 
     func validate() throws {
@@ -40,7 +46,7 @@ struct IssueCommand: AsyncParsableCommand {
         guard evidence.holds(rows) else {
             throw ClientFailure.refused("these are not the readings that \(entry) recorded")
         }
-        let receipt = try await evidence.mint(try signing.signer(), rows: rows, channel: .cli)
+        let receipt = try await evidence.mint(try signer(), rows: rows, channel: .cli)
         if signing.node.json { return Output.raw(receipt.bytes) }
         ReadPrinter(isJSON: false).showIssues(of: receipt)
         let placed = receipt.events.first(V1.EnergyPlaced.self)
@@ -52,8 +58,14 @@ struct IssueCommand: AsyncParsableCommand {
                 : "\(waiting.counted("reading")) of entry \(entry) left waiting for an approval")
     }
 
+    private func signer() throws -> Signer {
+        var signer: Signer = try signing.signer()
+        signer.usesAllowance = declared
+        return signer
+    }
+
     private func mintAll() async throws {
-        let signer = try signing.signer()
+        let signer = try signer()
         let (ready, held) = try await signer.client.readingsToMint(of: signer.account)
         var printer = BulkPrinter(
             "issued", by: "evidence", of: ready.count, isJSON: signing.node.json)

@@ -147,12 +147,17 @@ struct ReadPrinter: RowPrinter {
                 \n\(totals.declaredWattHours) Wh have no approval, and get the lowest grade for \
                 good:
                 """
-                + " declared. With --wait, such energy waits instead."
+                + " declared."
         }
         if totals.waitingWattHours > 0 {
             text +=
                 "\n\(totals.waitingWattHours) Wh are issued once a reviewer approves the devices. "
                 + "Send their papers with: drec document send"
+            if let allowance = totals.allowanceWattHours {
+                text +=
+                    "\nOr issue up to \(allowance) Wh now, with the lowest grade for good: "
+                    + "drec issue --all --declared"
+            }
         }
         for number in totals.pausingRecalls.map(\.rawValue) {
             text += "\nRecall \(number) pauses some of your devices. See: drec recall list"

@@ -49,8 +49,9 @@ struct ReadingsCommand: AsyncParsableCommand {
         @Flag(help: "Check each row with the node, and record nothing.")
         var dryRun = false
 
-        @Flag(help: "From now on let unapproved energy wait, so that none becomes declared.")
+        @Flag(help: "Let energy wait for the approval of its device. This is the default.")
         var wait: Bool = false
+        @Flag(help: ArgumentHelp(IssueCommand.declaredHelp)) var declared: Bool = false
         @Flag(
             help: """
                 Withdraw other readings of the same time, unless any of their D-RECs was \
@@ -71,8 +72,14 @@ struct ReadingsCommand: AsyncParsableCommand {
         var quiet = false
         @OptionGroup var question: Question
 
+        func validate() throws {
+            guard declared, wait || isDeferred else { return }
+            throw ValidationError("--declared issues at once, so leave out --wait and --defer")
+        }
+
         func run() async throws {
-            let signer = try signing.signer()
+            var signer = try signing.signer()
+            signer.usesAllowance = declared
             var recorded = RecordedReads(client: signer.client, owner: signer.account)
             let summary: ReadSummary = try await reading.openChecked(file, &recorded)
             let reads: ReadFile = summary.reads
@@ -87,7 +94,7 @@ struct ReadingsCommand: AsyncParsableCommand {
                 signer, recorded: recorded,
                 plan: ReadImport.Plan(
                     isDeferred: isDeferred, isDryRun: dryRun, replaces: replace,
-                    isQuiet: quiet, corrects: corrects, groupsEvidence: groupEvidence, waits: wait),
+                    isQuiet: quiet, corrects: corrects, groupsEvidence: groupEvidence),
                 carries: { _ in carryPath })
             importer.confirm = { [yes = question.yes] sentence in
                 do { try Question.show(sentence, isAnswered: yes) } catch {
@@ -131,7 +138,7 @@ struct ReadingsCommand: AsyncParsableCommand {
             let forecast: ReadForecast = try await .init(
                 reads, recorded, replaces: replace, carries: { _ in carryPath }, refuse: { _ in })
             var result: ImportResult = .init(forecast)
-            for issuance in try await forecast.issuance(waits: wait).values {
+            for issuance in try await forecast.issuance(usesAllowance: declared).values {
                 totals.expect(issuance)
                 result.expect(issuance)
             }
@@ -154,6 +161,7 @@ struct ReadingsCommand: AsyncParsableCommand {
             var words: [String] = MemberOptions.words(
                 publicURL: signing.publicURL, memberURL: signing.memberURL)
             if isDeferred { words.append("--defer") }
+            if declared { words.append("--declared") }
             if replace { words.append("--replace") }
             if groupEvidence { words.append("--group-evidence") }
             if let carry { words += ["--carry", carry] }

@@ -46,14 +46,15 @@ extension NodeClient {
 
     /// The fate of each row's energy, if one owner's rows were accepted in this order.
     ///
-    /// - Parameter waits: whether the owner would waive its allowance first.
-    func outcomes(of reads: [ReadRow], account: AccountID, waits: Bool) async throws -> [RowOutcome]
+    /// - Parameter usesAllowance: whether the owner asks to issue unapproved rows as declared.
+    func outcomes(of reads: [ReadRow], account: AccountID, usesAllowance: Bool) async throws
+        -> [RowOutcome]
     {
         var outcomes: [RowOutcome] = []
         var declared: UInt64 = 0
         for batch in reads.batched(upTo: LedgerLimits.readsPerTransaction) {
             let columns: String = try ProtoReadColumns(batch).jsonString()
-            let spent: UInt64 = waits ? .max : declared
+            let spent: UInt64 = usesAllowance ? declared : .max
             let answer: Answer = try await dryRun(
                 #""reads":\#(columns),"gradeAfterWattHours":"\#(spent)""#, of: account)
             guard let found = try decoded(answer).rowOutcomes, found.count == batch.count else {

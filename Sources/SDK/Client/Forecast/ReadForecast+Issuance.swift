@@ -61,10 +61,11 @@ extension ReadForecast {
         let outcome: RowOutcome
     }
 
-    package func issuance(waits: Bool = false) async throws -> [AccountID: ExpectedIssuance] {
+    package func issuance(usesAllowance: Bool = false) async throws -> [AccountID: ExpectedIssuance]
+    {
         var result: [AccountID: ExpectedIssuance] = [:]
         for (owner, owned) in Dictionary(grouping: series.values, by: \.device.owner) {
-            result[owner] = try await issuance(to: owner, owned, waits: waits)
+            result[owner] = try await issuance(to: owner, owned, usesAllowance: usesAllowance)
         }
         return result
     }
@@ -121,7 +122,7 @@ extension ReadForecast {
         return found.sorted { $0.position < $1.position }
     }
 
-    private func issuance(to owner: AccountID, _ owned: [Series], waits: Bool) async throws
+    private func issuance(to owner: AccountID, _ owned: [Series], usesAllowance: Bool) async throws
         -> ExpectedIssuance
     {
         var result = ExpectedIssuance()
@@ -139,7 +140,8 @@ extension ReadForecast {
         // Without approvals the answer is known, which saves a request for each batch.
         let outcomes: [RowOutcome] =
             needsApprovals || projects.contains { $0.grade == .reviewed }
-            ? try await client.outcomes(of: accepted.map(\.row), account: owner, waits: waits)
+            ? try await client.outcomes(
+                of: accepted.map(\.row), account: owner, usesAllowance: usesAllowance)
             : accepted.map { _ in .issued(.declared, facility: nil) }
         for (new, outcome) in zip(accepted, outcomes) {
             let middle: Timestamp = .init(

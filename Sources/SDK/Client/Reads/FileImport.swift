@@ -83,6 +83,8 @@ package struct FileImport {
             let recalls = try? await signer.client.pausingRecalls(of: signer.account)
         {
             totals.pausingRecalls = recalls
+            totals.allowanceWattHours =
+                try? await signer.client.get(.account(signer.account)).allowanceWattHours
         }
         return totals
     }

@@ -25,8 +25,8 @@ package struct ReadChoices: Codable, Equatable, Sendable {
     package var servesClients: Bool?
     /// Whether attested devices share their entries.
     package var groupsEvidence: Bool?
-    /// Whether unapproved energy waits, and does not become declared.
-    package var waits: Bool?
+    /// Whether unapproved energy is issued as declared, as far as the allowance goes.
+    package var usesAllowance: Bool?
     /// The code of the language for the list of refused rows; nil if a program sent the file.
     package var languageCode: String?
 

@@ -49,6 +49,8 @@ package struct ReadTotals: Sendable {
     package internal(set) var declaredWattHours: UInt64 = 0
     /// The Wh of earlier submissions that an approval covers by now.
     package internal(set) var issuedAfterWaiting: UInt64 = 0
+    /// If rows wait: the account's allowance; nil if none is left.
+    package internal(set) var allowanceWattHours: UInt64?
     /// If rows wait: the recalls that pause devices of the account.
     package internal(set) var pausingRecalls: [LogIndex] = []
     package internal(set) var known = 0

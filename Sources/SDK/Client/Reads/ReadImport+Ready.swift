@@ -1,7 +1,7 @@
 import Ledger
 import LedgerSchema
 import Primitives
-package import Wire
+import Wire
 
 extension ReadImport {
     /// Rows before an approval's first day wait for good, and must not slow down every import.
@@ -14,13 +14,6 @@ extension ReadImport {
         }.map(\.id)
         guard !declared.isEmpty, try await signer.client.requiresApprovals() else { return [] }
         return Set(declared)
-    }
-
-    /// Makes the current account's unapproved energy wait, if the plan asks for that.
-    func waiveAllowance() async throws {
-        guard plan.waits, !plan.isDryRun else { return }
-        try await signer.waiveAllowance(
-            channel: recorded.source == .paymentEvent ? .api : recorded.source)
     }
 
     /// Issues the account's latest rows that waited and are covered now, for instance because their
@@ -39,8 +32,11 @@ extension ReadImport {
             .suffix(Self.readyEntries)
         // Only entries of payments may be marked as derived, whatever this file is.
         let channel: ProtoChannel = recorded.source == .paymentEvent ? .api : recorded.source
+        // A request for declared energy concerns only the rows of this import.
+        var issuer: Signer = signer
+        issuer.usesAllowance = false
         // A refused entry goes on waiting, and its rows are reported on their devices' pages.
-        try await signer.mint(entries, channel: channel) { _, _ in }
+        try await issuer.mint(entries, channel: channel) { _, _ in }
         var issued: UInt64 = 0
         for entry in entries {
             let before: UInt64 = entry.waitingWattHours ?? 0
@@ -49,17 +45,5 @@ extension ReadImport {
             issued += before - min(before, after ?? 0)
         }
         return issued
-    }
-}
-
-extension Signer {
-    /// Makes the account's unapproved energy wait from now on.
-    package func waiveAllowance(channel: ProtoChannel) async throws {
-        guard try await client.get(.account(account)).allowanceWattHours != nil else { return }
-        do {
-            _ = try await submit(.waiveAllowance(.init()), channel: channel)
-        } catch ClientFailure.refused(let reason) where reason.code == .alreadySo {
-            // Another batch was quicker.
-        }
     }
 }

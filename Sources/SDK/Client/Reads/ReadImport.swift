@@ -23,13 +23,10 @@ package struct ReadImport: Sendable {
         let corrects: LogIndex?
         /// Whether the evidence of many devices shares an entry.
         let groupsEvidence: Bool
-        /// Whether the owners waive their allowance, so that nothing becomes declared.
-        let waits: Bool
 
         package init(
             isDeferred: Bool = false, isDryRun: Bool = false, replaces: Bool = false,
-            isQuiet: Bool = false, corrects: LogIndex? = nil, groupsEvidence: Bool = false,
-            waits: Bool = false
+            isQuiet: Bool = false, corrects: LogIndex? = nil, groupsEvidence: Bool = false
         ) {
             self.isDeferred = isDeferred
             self.isDryRun = isDryRun
@@ -37,7 +34,6 @@ package struct ReadImport: Sendable {
             self.isQuiet = isQuiet
             self.corrects = corrects
             self.groupsEvidence = groupsEvidence
-            self.waits = waits
         }
     }
 
@@ -127,7 +123,6 @@ package struct ReadImport: Sendable {
         async throws
     {
         try await act(for: owner)
-        try await waiveAllowance()
         let earlier = report.entriesUnderReview.count
         let ends = deltaEnds(in: records)
         let (distinct, repeated) = ReadImport.apart(try await withStarts(records, ends))

@@ -18,7 +18,10 @@ extension Business {
         return try await outcome(ofLatest: open.isEmpty ? nil : .closeDevice)
     }
 
-    func issueAll() async throws -> Outcome {
+    func issueAll(_ input: inout RequestReader) async throws -> Outcome {
+        var issuer: Signer = signer
+        issuer.usesAllowance = input.flag(.declared) ?? false
+        try input.invalid.check()
         var latest: LogIndex = .init(0)
         var failure: FailureReason?
         let pending: [RefusalCode?] = [
@@ -30,7 +33,7 @@ extension Business {
             case .refused(let reason): if !pending.contains(reason.code) { failure = reason }
             }
         }
-        try await signer.mint(
+        try await issuer.mint(
             client.readingsToMint(of: account).ready, channel: channel, report: note)
         try await signer.issue(
             client.evidenceToIssue(of: account).0, channel: channel, report: note)

@@ -254,7 +254,7 @@ export const MESSAGES = {
   },
   SubmitReads: {
     1: ["deferMint", "bool"], 2: ["replaces", ["ReplacedReads"]],
-    3: ["counters", ["CorrectedCounter"]],
+    3: ["counters", ["CorrectedCounter"]], 4: ["usesAllowance", "bool"],
   },
   SubmitEvidence: {
     1: ["corrects", "u64"], 2: ["corrected", "ReadColumns"], 3: ["rows", ["RowRun"]],
@@ -273,7 +273,7 @@ export const MESSAGES = {
     1: ["entry", "u64"], 2: ["rows", "packed32"], 3: ["later", ["PlacedRows"]],
   },
   Mint: {
-    1: ["evidence", "u64"], 2: ["owner", "u64"],
+    1: ["evidence", "u64"], 2: ["owner", "u64"], 3: ["usesAllowance", "bool"],
   },
   Trade: {
     1: ["ranges", ["Range"]], 2: ["to", "u64"],

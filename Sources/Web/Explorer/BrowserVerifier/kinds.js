@@ -25,6 +25,7 @@ export const FORMATS = [
   { TransactionBody: [], Parameters: [], Event: [] },
   { TransactionBody: [99], Parameters: [], Event: [38, 40] },
   { TransactionBody: [], Parameters: [], Event: [] },
+  { TransactionBody: [], Parameters: [], Event: [] },
 ];
 
 /** The fields that the sixth version added to other messages, by number. */
@@ -40,6 +41,9 @@ export const NINTH_FIELDS = {
   Mint: [2], ProjectCreated: [4], ReadsAccepted: [5], EnergyPlaced: [6, 7], ProjectValue: [9],
   LotValue: [5, 6], DeviceDetails: [15], WithdrawReads: [3],
 };
+
+/** The same for the eleventh version. */
+export const ELEVENTH_FIELDS = { SubmitReads: [4], Mint: [3] };
 
 export const INITIATIVE = 1n;
 /** The steps of a recall that proofs have. */

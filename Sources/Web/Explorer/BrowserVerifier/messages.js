@@ -1,7 +1,7 @@
 // Protobuf messages of the network, in their canonical encoding alone.
 import { need, joined, textOf } from "./bytes.js";
 import { MESSAGES } from "./fields.js";
-import { FORMATS, NINTH_FIELDS, SIXTH_FIELDS } from "./kinds.js";
+import { ELEVENTH_FIELDS, FORMATS, NINTH_FIELDS, SIXTH_FIELDS } from "./kinds.js";
 
 /** The version that brought a field, by message and name. */
 const BROUGHT = {};
@@ -16,7 +16,7 @@ for (const message of Object.keys(FORMATS[0])) {
   }
   MESSAGES[message] = known;
 }
-for (const [version, fields] of [[6, SIXTH_FIELDS], [9, NINTH_FIELDS]]) {
+for (const [version, fields] of [[6, SIXTH_FIELDS], [9, NINTH_FIELDS], [11, ELEVENTH_FIELDS]]) {
   for (const [message, numbers] of Object.entries(fields)) {
     for (const number of numbers) MESSAGES[message][number].push(version);
   }
@@ -139,6 +139,7 @@ export function versionOf({ action, body, receipt }) {
     versions.push(6);
   }
   if (hasFieldOf(9, BODY, body) || hasFieldOf(9, RECEIPT, receipt)) versions.push(9);
+  if (hasFieldOf(11, BODY, body)) versions.push(11);
   if (body[action]?.consent || body.register_account?.allowsRecovery
     || body.suspend_account?.reason) versions.push(7);
   const { rules, expectationSigmasPpm } = body.set_parameters?.parameters ?? {};

@@ -191,7 +191,7 @@ extension OpenAPI {
 
     private static func attestation(like readings: TokenOperation) -> TokenOperation {
         let options: [CanonicalJSON] = readingOptions.filter {
-            !["wait", "groupEvidence"].contains($0.key)
+            !["wait", "declared", "groupEvidence"].contains($0.key)
         }.map { parameter($0.key, in: "query", $0.value, isRequired: false) }
         return TokenOperation(
             id: "attest", summary: "Attest the waiting entries that agree with your own readings.",
@@ -216,9 +216,11 @@ extension OpenAPI {
     }
 
     private static let readingOptions: KeyValuePairs<String, Shape> = [
-        "wait": .described(
+        "declared": .described(
             .words(["no", "yes"]),
-            "Whether unapproved energy waits from now on, and is not declared."),
+            "Whether unapproved energy is issued as declared, as far as the allowance goes."),
+        "wait": .described(
+            .words(["no", "yes"]), "Unapproved energy waits unless declared is yes."),
         "groupEvidence": .described(
             .words(["no", "yes"]), "Whether attested devices share entries."),
         "device": .text("The owner's id of the device, if the rows name none."),

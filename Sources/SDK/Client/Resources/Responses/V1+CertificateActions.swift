@@ -11,6 +11,7 @@ extension V1 {
     package struct Mint: Response {
         package let evidence: LogIndex
         package let owner: AccountID?
+        package let usesAllowance: Bool?
     }
 
     /// Transfers D-RECs.

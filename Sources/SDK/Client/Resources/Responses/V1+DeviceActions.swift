@@ -100,6 +100,7 @@ extension V1 {
         package let counters: [CorrectedCounter]?
         package let deferMint: Bool
         package let replaces: [ReplacedReads]?
+        package let usesAllowance: Bool?
     }
 
     /// The recorded rows that a correction replaces.

@@ -27,7 +27,7 @@ extension PublicRoutes {
         let part = OpenAPI.Operation(
             summary: "A part of a claim's proofs: claims, devices, or as many first D-RECs as fit.",
             id: .text(wanted), queries: ["after"],
-            answer: .either([ProofFile.Version.eighth, .ninth, .tenth].map(\.mediaType)))
+            answer: .either(ProofFile.Version.allCases.filter { $0 >= .eighth }.map(\.mediaType)))
         table.read("/v1/proofs/{id}", part) { asked in
             guard let subject = ProofSubject(part: asked.id) else {
                 throw Problem.badParameter(
