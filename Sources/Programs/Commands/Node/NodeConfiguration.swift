@@ -34,6 +34,9 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var memberPort: Int
     /// Nil for a node without a portal.
     package var portal: Portal?
+    package var metricsHost: String
+    /// 0 for a node without a port for metrics.
+    package var metricsPort: Int
     /// The listening address for peers, used if there is a TLS key.
     package var peerHost: String
     package var peerPort: Int
@@ -140,6 +143,8 @@ package struct NodeConfiguration: Equatable, Sendable {
             memberHost: reader.host("member.host", default: NodeSetting.host),
             memberPort: reader.port("member.port", default: NodeSetting.memberPort),
             portal: reader.portal(),
+            metricsHost: reader.host("metrics.host", default: NodeSetting.host),
+            metricsPort: reader.port("metrics.port", default: 0),
             peerHost: reader.host("peer.host", default: NodeSetting.host),
             peerPort: reader.port("peer.port", default: NodeSetting.peerPort),
             peers: reader.optionalPath("peers"), observers: reader.observers("observers"),

@@ -11,17 +11,14 @@ extension NodeRunner {
     /// What a port answers: the reads, for members what they submit, and the pages.
     static func router(
         _ node: DRECNode, audience: Audience, site: PublicSite, events: EventFeed,
-        metrics: PrometheusRegistry, shares: RequestShares? = nil,
+        metrics: PrometheusRegistry, metricsAccess: MetricsAccess = .nobody,
+        shares: RequestShares? = nil,
         failures: FailedRequests = FailedRequests(), waiting: SlowPages? = nil, logger: Logger
     ) -> Router<BasicRequestContext> {
         let router = makeRouter(
             for: audience, gateway: node.gateway, events: events,
             tokenRecords: EndpointRoutes.tokenRecords, middleware: shares,
-            metrics: {
-                node.show(in: metrics)
-                metrics.setGauge("drec_event_listeners", Double(events.listenerCount))
-                return metrics.text()
-            },
+            metrics: { text(of: metrics, node, events) }, metricsAccess: metricsAccess,
             report: { failure in
                 failures.note(failure)
                 logger.error(
@@ -43,5 +40,13 @@ extension NodeRunner {
         )
         .add(to: router)
         return router
+    }
+
+    static func text(of metrics: PrometheusRegistry, _ node: DRECNode, _ events: EventFeed)
+        -> String
+    {
+        node.show(in: metrics)
+        metrics.setGauge("drec_event_listeners", Double(events.listenerCount))
+        return metrics.text()
     }
 }

@@ -65,6 +65,8 @@ struct NodeSetting {
         NodeSetting("portal.contact", "none", "how users reach you, shown on the help page"),
         NodeSetting(
             "portal.sponsor", "none: no applications", "account that approves applications"),
+        NodeSetting("metrics.host", host, "address that the metrics port listens on"),
+        NodeSetting("metrics.port", "none", "private port for [metrics](Metrics.md)"),
         NodeSetting("peer.host", host, "address that the peer port listens on"),
         NodeSetting("peer.port", String(peerPort), "port for connections from other nodes"),
         NodeSetting(

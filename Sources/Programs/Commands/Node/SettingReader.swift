@@ -216,6 +216,10 @@ struct SettingReader {
         var taken = [("public", configuration.publicHost, configuration.publicPort)]
         var others = [("member", configuration.memberHost, configuration.memberPort)]
         if let portal = configuration.portal { others.append(("portal", portal.host, portal.port)) }
+        others.append(("metrics", configuration.metricsHost, configuration.metricsPort))
+        if isGiven("metrics.host"), configuration.metricsPort == 0 {
+            problems.append("metrics.port: is missing")
+        }
         if isGiven("tlsKey") {
             others.append(("peer", configuration.peerHost, configuration.peerPort))
         }

@@ -57,6 +57,8 @@ final class HTTP1Rules: ChannelDuplexHandler, RemovableChannelHandler {
             let isLast = isOld || head.isEnd
             // The library reads it in one spelling, and alone.
             if isLast { head.headers.replaceOrAdd(name: "connection", value: "close") }
+            // nginx forwards in HTTP/1.0 and adds no header by default. Routes see no version.
+            if isOld { head.headers.add(name: "via", value: "1.0 unknown") }
             if !isOld, unanswered.isEmpty, HTTP1Rules.isWanted(head) {
                 let goOn = HTTPResponseHead(version: .http1_1, status: .continue)
                 context.writeAndFlush(wrapOutboundOut(.head(goOn)), promise: nil)

@@ -7,6 +7,7 @@ struct HealthRoutes: Sendable {
     let gateway: any LedgerGateway
     /// The metrics in Prometheus' text format.
     let metrics: @Sendable () -> String
+    let metricsAccess: MetricsAccess
 
     /// Who is sent elsewhere by `/readyz` is a reader: a node that answers rightly is ready,
     /// whatever else is wrong with it. That stands in the answer.
@@ -27,8 +28,13 @@ struct HealthRoutes: Sendable {
         }
         table.add(.get, "/metrics", .bytes("Metrics in Prometheus' text format.", "text/plain")) {
             request, _ in
-            HealthRoutes.text(metrics(), type: "text/plain; version=0.0.4; charset=utf-8", request)
+            guard metricsAccess.allows(request.head) else { throw Problem.privateMetrics }
+            return HealthRoutes.response(metrics: metrics(), request)
         }
+    }
+
+    static func response(metrics: String, _ request: Request) -> Response {
+        text(metrics, type: "text/plain; version=0.0.4; charset=utf-8", request)
     }
 
     private static func text(
@@ -36,4 +42,10 @@ struct HealthRoutes: Sendable {
     ) -> Response {
         Answer(Array(text.utf8), type: type, .none).response(to: request)
     }
+}
+
+extension Problem {
+    fileprivate static let privateMetrics: Problem = Problem(
+        status: .notFound, code: "notFound", title: "The metrics are not public.",
+        detail: "The node's operator can set metrics.port, and read them there.")
 }

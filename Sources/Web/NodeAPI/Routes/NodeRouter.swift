@@ -22,6 +22,7 @@ package enum Audience: Sendable {
 ///   - audience: whether the routes of members are there at all.
 ///   - tokenRecords: the responses of the portal's token routes, for the OpenAPI document.
 ///   - metrics: the metrics in Prometheus' text format.
+///   - metricsAccess: who gets them on this port.
 ///   - report: told of each request that failed on the node's side.
 ///   - count: told of each response with status 429 or 5xx.
 ///   - events: where listeners hear from; the port's own where none is given.
@@ -31,6 +32,7 @@ package func makeRouter(
     tokenRecords: [RecordType] = [],
     middleware: (any MiddlewareProtocol<Request, Response, BasicRequestContext>)? = nil,
     metrics: @escaping @Sendable () -> String,
+    metricsAccess: MetricsAccess = .directRequests(clientHeader: nil),
     report: @escaping @Sendable (FailureReport) -> Void,
     count: @escaping @Sendable (HTTPResponse.Status) -> Void = { _ in }
 ) -> Router<BasicRequestContext> {
@@ -39,7 +41,9 @@ package func makeRouter(
     router.add(middleware: ProblemMiddleware(report: report, count: count))
     if let middleware { router.add(middleware: middleware) }
     let events = events ?? EventFeed(gateway: gateway)
-    routeTable(for: audience, events: events, tokenRecords: tokenRecords, metrics: metrics)
+    let health: HealthRoutes = .init(
+        gateway: gateway, metrics: metrics, metricsAccess: metricsAccess)
+    routeTable(for: audience, events: events, tokenRecords: tokenRecords, health: health)
         .install(in: router)
     return router
 }
@@ -47,19 +51,19 @@ package func makeRouter(
 /// The routes of a port as text, `GET /v1/status`, in ascending order.
 package func routeNames(for audience: Audience, gateway: any LedgerGateway) -> [String] {
     let events = EventFeed(gateway: gateway)
-    let table = routeTable(for: audience, events: events, tokenRecords: [], metrics: { "" })
+    let health: HealthRoutes = .init(gateway: gateway, metrics: { "" }, metricsAccess: .nobody)
+    let table = routeTable(for: audience, events: events, tokenRecords: [], health: health)
     return table.routes.flatMap { path, routes in
         routes.keys.map { "\($0.rawValue) \(path)" }
     }.sorted()
 }
 
 private func routeTable(
-    for audience: Audience, events: EventFeed, tokenRecords: [RecordType],
-    metrics: @escaping @Sendable () -> String
+    for audience: Audience, events: EventFeed, tokenRecords: [RecordType], health: HealthRoutes
 ) -> RouteTable {
     let gateway = events.gateway
     var table = RouteTable(gateway: gateway)
-    HealthRoutes(gateway: gateway, metrics: metrics).add(to: &table)
+    health.add(to: &table)
     PublicRoutes(gateway: gateway, events: events).add(to: &table)
     if audience == .members { MemberRoutes(gateway: gateway).add(to: &table) }
     table.tag = .node
