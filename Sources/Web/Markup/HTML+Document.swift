@@ -53,7 +53,7 @@ extension HTML {
             \(head)</head>
             <body\(style) data-copy="\(tr("Copy"))" data-copied="\(tr("Copied"))">
             <a class="skip" href="#main">\(tr("Skip to the content"))</a>
-            \(content)\(PageScript.element)</body>
+            \(trialBanner)\(content)\(PageScript.element)</body>
             </html>
 
             """

@@ -18,6 +18,7 @@ package struct HostNode: Sendable {
     package let lacksHistory: Bool
     package let usesRegistries: @Sendable () async throws -> Bool
     package let usesEDM: @Sendable () async throws -> Bool
+    package let isTrial: @Sendable () async throws -> Bool
     /// Returns when the node has every block that was final at the call, and throws if too few
     /// authorities respond.
     package let catchUp: @Sendable () async throws -> Void
@@ -41,6 +42,7 @@ package struct HostNode: Sendable {
         ledger: any HostLedger, chain: any HostChain, lacksHistory: Bool,
         usesRegistries: @escaping @Sendable () async throws -> Bool,
         usesEDM: @escaping @Sendable () async throws -> Bool,
+        isTrial: @escaping @Sendable () async throws -> Bool,
         catchUp: @escaping @Sendable () async throws -> Void,
         erasedProfiles: @escaping @Sendable (Int?) async throws -> [Digest]?,
         devicesWithProfiles: @escaping @Sendable (Set<Digest>) async throws -> [Device],
@@ -56,6 +58,7 @@ package struct HostNode: Sendable {
         self.lacksHistory = lacksHistory
         self.usesRegistries = usesRegistries
         self.usesEDM = usesEDM
+        self.isTrial = isTrial
         self.catchUp = catchUp
         self.erasedProfiles = erasedProfiles
         self.devicesWithProfiles = devicesWithProfiles

@@ -47,9 +47,12 @@ package struct PageGate: Sendable {
             acceptLanguage: request.headers[.acceptLanguage])
         // A form's target may have no page of its own.
         if request.method == .post { choice.path = PortalURL.overview.text }
+        let isTrial: Bool = (try? await pages.node.isTrial()) ?? false
         return try await choice.apply {
             try await RequestCounter.$current.withValue(RequestCounter()) {
-                try await authenticate(request, make)
+                try await HTML.$isOfTrialNetwork.withValue(isTrial) {
+                    try await authenticate(request, make)
+                }
             }
         }
     }

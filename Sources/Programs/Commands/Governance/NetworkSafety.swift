@@ -1,4 +1,5 @@
 import Client
+import Gateway
 import Ledger
 import Primitives
 import Wire
@@ -13,6 +14,7 @@ struct NetworkSafety {
     }
 
     private let parameters: ProtoParameters
+    private let time: Timestamp
     private let hasYields: Bool
     /// The account of each seat.
     private let seats: [AccountID]
@@ -21,6 +23,7 @@ struct NetworkSafety {
 
     init(_ document: GenesisDocument) {
         parameters = document.parameters
+        time = document.founded
         hasYields = !document.yields.isEmpty
         seats = document.authorityAccounts
         let members = zip(document.authorityAccounts, document.authorities.map(\.operatedBy))
@@ -32,6 +35,7 @@ struct NetworkSafety {
 
     init(_ client: NodeClient) async throws {
         parameters = try await client.parametersInForce()
+        time = WallClock.command.now
         hasYields = try await client.first(.yields()) != nil
         seats = try await client.first(.authorities)?.authorities.map(\.account) ?? []
         withoutTakeoverKey = try await client.accounts(Set(seats + [.initiative]))
@@ -72,11 +76,12 @@ struct NetworkSafety {
         add(
             "one lost key blocks all decisions", "four members tolerate one",
             if: parameters.sharedControl > 0 && seats.count - largestHolding < quorum)
-        add("changes need no delay", production, if: parameters.minimumDelaySeconds == 0)
-        add("energy needs no approval", production, if: parameters.approvalsFrom == 0)
-        add(
-            "history may be years old", production,
-            if: parameters.historyLimitSeconds > ProtoParameters.productionHistorySeconds)
+        risks += weakSettings.map { setting in
+            Risk(
+                problem: setting.problem,
+                remedy: isFounded
+                    ? "run drec parameters set \(setting.options(at: time))" : production)
+        }
         add(
             "no takeover key for \(withoutTakeoverKey.commaSeparated)",
             isFounded
@@ -86,9 +91,27 @@ struct NetworkSafety {
         return risks
     }
 
+    var isTrial: Bool { weakSettings.contains(where: \.makesTrial) }
+
+    /// The lines that a status ends with.
+    var lines: [String] {
+        let trial: String = "network".padding(to: 13) + "a trial, as its pages say"
+        return (isTrial ? [trial] : []) + risks.map { "unsafe".padding(to: 13) + $0.sentence }
+    }
+
+    /// The members that a status has in JSON.
+    var json: [String: CanonicalJSON] {
+        let items: [CanonicalJSON] = risks.map {
+            ["problem": .string($0.problem), "remedy": .string($0.remedy)]
+        }
+        return ["trial": .boolean(isTrial), "unsafe": .array(items)]
+    }
+
     func warn() {
         for risk in risks { Output.note("unsafe: \(risk.sentence)") }
     }
+
+    private var weakSettings: [WeakSetting] { WeakSetting.all(in: parameters, at: time) }
 
     private var quorum: Int { Quorum.size(among: seats.count) }
 

@@ -45,8 +45,12 @@ struct NetworkSurvey: Sendable {
         await findLaggards(&findings, clients)
         let marks = Set(
             findings.compactMap(\.block).map { [$0.hash, $0.logRoot, $0.stateRoot] })
+        var safety: NetworkSafety?
+        if let ready = findings.firstIndex(where: { $0.trouble == nil }) {
+            safety = try? await NetworkSafety(clients[ready])
+        }
         if json {
-            report(findings, height, agree: marks.count <= 1)
+            report(findings, height, agree: marks.count <= 1, safety)
         } else {
             print(findings)
             if marks.count == 1 {
@@ -58,6 +62,7 @@ struct NetworkSurvey: Sendable {
                 Output.line(
                     "later blocks, up to \(last), are not on all nodes and were not compared")
             }
+            safety?.lines.forEach(Output.line)
         }
         guard marks.count <= 1 else {
             throw ClientFailure.refused("the nodes have different blocks at height \(height)")
@@ -123,8 +128,10 @@ struct NetworkSurvey: Sendable {
         return finding
     }
 
-    private func report(_ findings: [Finding], _ height: UInt64, agree: Bool) {
-        Output.json([
+    private func report(
+        _ findings: [Finding], _ height: UInt64, agree: Bool, _ safety: NetworkSafety?
+    ) {
+        let members: [String: CanonicalJSON] = [
             "comparedHeight": .unsigned(height), "agree": .boolean(agree),
             "sameHead": .boolean(
                 Set(findings.compactMap { $0.status?.headHash }).count == 1),
@@ -136,7 +143,8 @@ struct NetworkSurvey: Sendable {
                         "trouble": finding.trouble.map { .string($0) } ?? .null,
                     ]
                 }),
-        ])
+        ]
+        Output.json(.object(members.merging(safety?.json ?? [:]) { _, new in new }))
     }
 
     private func print(_ findings: [Finding]) {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Client
+import Gateway
 import Ledger
 import LedgerSchema
 import Primitives
@@ -107,6 +108,7 @@ struct ParametersCommand: AsyncParsableCommand {
                 (event: V1.GovernanceChanged) in
                 "from \(event.effective): \(changes.joined(separator: ", "))"
             }
+            warn(of: action.parameters, replacing: before)
             if production {
                 Output.note(
                     "approvals are required from \(Timestamp(action.parameters.approvalsFrom))")
@@ -117,6 +119,17 @@ struct ParametersCommand: AsyncParsableCommand {
             }
             if later != nil {
                 Output.note("note: a pending change will replace this one later")
+            }
+        }
+
+        private func warn(of parameters: ProtoParameters, replacing before: ProtoParameters) {
+            let time: Timestamp = effective?.timestamp ?? WallClock.command.now
+            let known: [WeakSetting] = WeakSetting.all(in: before, at: time)
+            for setting in WeakSetting.all(in: parameters, at: time) where !known.contains(setting)
+            {
+                let consequence: String =
+                    setting.makesTrial ? ", which makes this a trial network" : ""
+                Output.note("unsafe: \(setting.problem)\(consequence)")
             }
         }
 

@@ -45,6 +45,7 @@ struct GenesisCommand: AsyncParsableCommand {
                 "network": .string(name), "hash": .string(document.hash.hex),
             ]
             Output.line(json ? Output.escaped(answer) : document.hash.hex)
+            NetworkSafety(document).warn()
         }
     }
 

@@ -66,7 +66,12 @@ struct NetworkCommand: AsyncParsableCommand {
             let totals = try await node.client.getWithJSON(.totals)
             let report = NodeReport(status: status.value)
             if !node.json { report.headlines.forEach(Output.line) }
-            node.display(["status": status.json, "totals": totals.json])
+            let safety: NetworkSafety? = try? await NetworkSafety(node.client)
+            var members: [String: CanonicalJSON] = node.json ? safety?.json ?? [:] : [:]
+            members["status"] = status.json
+            members["totals"] = totals.json
+            node.display(.object(members))
+            if !node.json { safety?.lines.forEach(Output.line) }
             if let failure = report.failure { throw ClientFailure.failed(failure) }
         }
     }

@@ -129,8 +129,10 @@ struct NodeCommand: AsyncParsableCommand {
             let status = try await client.getWithJSON(.status)
             let operation = try await member.isOfOneNode ? client.operationReport() : nil
             let report = NodeReport(status: status.value, operation: operation?.value)
+            // A node that is not ready may refuse the requests.
+            let safety: NetworkSafety? = try? await NetworkSafety(client)
             let whole: CanonicalJSON = .object(
-                (status.json.object ?? [:])
+                (status.json.object ?? [:]).merging(safety?.json ?? [:]) { _, new in new }
                     .merging(["operation": operation?.json ?? .null]) { _, new in new })
             if member.node.json {
                 Output.json(whole)
@@ -140,11 +142,7 @@ struct NodeCommand: AsyncParsableCommand {
                 if let vote = try? await client.missingVote() {
                     Output.line("rules".padding(to: 13) + "\(vote)")
                 }
-                if let safety = try? await NetworkSafety(client) {
-                    for risk in safety.risks {
-                        Output.line("unsafe".padding(to: 13) + risk.sentence)
-                    }
-                }
+                safety?.lines.forEach(Output.line)
                 if all { Output.line("\n" + whole.outline()) }
             }
             if let failure = report.failure { throw ClientFailure.failed(failure) }

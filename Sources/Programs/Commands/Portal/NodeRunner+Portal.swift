@@ -80,6 +80,7 @@ extension HostNode {
             lacksHistory: store.base != nil,
             usesRegistries: { try await node.gateway.usesRegistries() },
             usesEDM: { try await node.gateway.usesEDM() },
+            isTrial: { try await node.gateway.isTrial() },
             catchUp: { try await node.gateway.catchUp() },
             erasedProfiles: { try await profiles.erasedRoots(unlessCount: $0) },
             devicesWithProfiles: { roots in

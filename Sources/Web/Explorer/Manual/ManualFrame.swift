@@ -22,7 +22,7 @@ struct ManualFrame {
         </head>
         <body>
         <a class="skip" href="#main">Skip to the content</a>
-        \(masthead)<div class="manual">
+        \(HTML.trialBanner)\(masthead)<div class="manual">
         \(contents)<main id="main" tabindex="-1"><article>
         \(body)</article></main>
         \(outline)</div>

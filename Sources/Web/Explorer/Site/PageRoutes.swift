@@ -48,7 +48,11 @@ package struct PageRoutes: Sendable {
         }
         let manual: ManualPages = ManualPages(site: site, commands: commands)
         for path in [ManualLink.contents, ManualLink.contents + "/{id}"] {
-            read(path, router) { try manual.response(to: $0, PageRequest($0, $1)) }
+            read(path, router) { request, context in
+                try await markingTrial {
+                    try manual.response(to: request, PageRequest(request, context))
+                }
+            }
         }
         addThings(to: router)
         addLists(to: router)
@@ -166,12 +170,20 @@ package struct PageRoutes: Sendable {
             switch try await explainingErrors({ try await make(PageRequest(request, context)) }) {
             case .page(let page):
                 let status: NodeStatus? = try? await gateway.status()
-                return PageResponse.make(
-                    status?.base == nil ? page : page.withoutOlderHistory,
-                    network: gateway.network.name, site: site, for: request)
+                return await markingTrial {
+                    PageResponse.make(
+                        status?.base == nil ? page : page.withoutOlderHistory,
+                        network: gateway.network.name, site: site, for: request)
+                }
             case .redirect(let path): return PageResponse.redirect(to: path)
             }
         }
+    }
+
+    private func markingTrial(_ write: () throws -> Response) async rethrows -> Response {
+        // A node that cannot read its chain must still be able to say so.
+        let isTrial: Bool = (try? await gateway.isTrial()) ?? false
+        return try HTML.$isOfTrialNetwork.withValue(isTrial, operation: write)
     }
 
     private func explainingErrors(_ make: () async throws -> Answer) async throws -> Answer {
