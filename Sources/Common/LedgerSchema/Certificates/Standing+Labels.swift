@@ -122,7 +122,7 @@ extension Standing.Note: Phrased {
         case .deviceSuspended: Phrase("{amount} kWh from a suspended device", ["amount": amount])
         case .sourceUnknown:
             Phrase(
-                "{amount} kWh that may be from a suspended device: this node lacks the history",
+                "{amount} kWh that a suspension or a ban may concern: this node lacks the history",
                 ["amount": amount])
         case .producerSuspended:
             Phrase("{amount} kWh from a suspended producer", ["amount": amount])
@@ -154,7 +154,8 @@ extension Standing.Note: Phrased {
         case .offerExpired: Phrase("in an offer that has expired")
         case .inEscrow: Phrase("in escrow for a buyer")
         case .deviceSuspended: Phrase("from a suspended device")
-        case .sourceUnknown: Phrase("possibly from a suspended device: this node lacks the history")
+        case .sourceUnknown:
+            Phrase("possibly under a suspension or a ban: this node lacks the history")
         case .producerSuspended: Phrase("from a suspended producer")
         case .recallOpen: Phrase("recalled, which is not final yet")
         case .recalled: Phrase("recalled")

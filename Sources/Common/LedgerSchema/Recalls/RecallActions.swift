@@ -88,7 +88,13 @@ extension ProtoRecallStatus: Labelled {
                 """, day)
         case .final: Phrase("The certificates are recalled for good.")
         case .expired: Phrase("Nothing was recalled.")
-        case .lapsed, .dismissed, .unspecified, .UNRECOGNIZED:
+        case .lapsed:
+            Phrase(
+                """
+                Nobody decided the appeal. The certificates are doubted until a reviewer opens a \
+                new recall of them, and the initiative dismisses it.
+                """)
+        case .dismissed, .unspecified, .UNRECOGNIZED:
             Phrase("Only certificates that were already replaced stay recalled.")
         }
     }

@@ -24,7 +24,7 @@ struct SellerStock: Sendable {
                 .changeReservation, .assignDevices, .changeDelegation, .changeSponsor, .takeOver,
             ])
             sanctions =
-                try [access.end(of: [.suspendAccount, .approveAccount, .setAttestor])]
+                try [access.end(of: [.suspendAccount, .approveAccount, .setAttestor, .recall])]
                 + access.proposalsVersion()
             evidence = try access.end(of: [
                 .revokeAttestation, .submitEvidence, .issue, .anchorCertificates, .anchorRetirement,

@@ -36,9 +36,15 @@ extension ChainAccess {
     }
 
     func indexBannedApprovals() throws {
-        var runs: [DRECRange] = []
-        for (doubt, devices) in try doubtsOfBans() {
-            for place in try places(of: devices) {
+        let banned: Set<UInt64> = try StandingReader(self, at: .maximum).bannedAttestors()
+        var doubts: [Doubt: [DeviceID]] = try doubtsOfBans(banned)
+        let unknown: [DeviceID: UInt64] = try devicesPossiblyApproved(by: banned)
+        for (device, end) in unknown {
+            doubts[Doubt(entry: 0, before: end), default: []].append(device)
+        }
+        var runs: [DRECRange] = try earlierApprovedDRECs(possiblyOf: unknown.keys)
+        for (doubt, devices) in doubts {
+            for place in try places(of: devices.sorted()) {
                 let pool: ProtoProjectValue? = try message(
                     ProtoProjectValue.self, for: .project(place.series.project))
                 guard [.reviewed, .signed].contains(pool?.grade) else { continue }
@@ -52,8 +58,7 @@ extension ChainAccess {
         try setRuns(runs.merged, of: Self.bannedReviewers)
     }
 
-    private func doubtsOfBans() throws -> [Doubt: [DeviceID]] {
-        let banned: Set<UInt64> = try StandingReader(self, at: .maximum).bannedAttestors()
+    private func doubtsOfBans(_ banned: Set<UInt64>) throws -> [Doubt: [DeviceID]] {
         guard !banned.isEmpty else { return [:] }
         let query: ListQuery<TransactionRecord> = .init([
             .action: .number(ActionName.reviewDocument.rawValue)
@@ -89,7 +94,7 @@ extension ChainAccess {
 
     /// The time from which an approval covers a device: its first day, or the end of a larger
     /// capacity.
-    private func start(of approval: (entry: UInt64, firstDay: UInt64), for device: DeviceID) throws
+    func start(of approval: (entry: UInt64, firstDay: UInt64), for device: DeviceID) throws
         -> UInt64
     {
         let revisions: [(effective: UInt64, value: ProtoDeviceValue)] = try leaves(

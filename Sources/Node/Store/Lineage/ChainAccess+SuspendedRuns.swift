@@ -34,7 +34,9 @@ extension ChainAccess {
     func suspensionFacts(in range: DRECRange, _ recalls: RecallReader) throws -> [Standing.Fact] {
         try suspendedRuns(meeting: range).flatMap { subject, run -> [Standing.Fact] in
             if subject == Self.bannedReviewers {
-                return [.verdict(.doubted, run), .note(.reviewerBanned, run)]
+                let unknown: [DRECRange] = try earlierDRECs(in: run)
+                return [.verdict(.doubted, run)] + unknown.map { .note(.sourceUnknown, $0) }
+                    + [run].subtracting(unknown).map { .note(.reviewerBanned, $0) }
             }
             guard case .device(let device) = OversightSubject(sql: subject) else {
                 return try factsOfSuspendedProducer(in: run)

@@ -201,7 +201,7 @@ extension ChainAccess {
         let recalled: [LotRecord] = try seriesWithRecalls().flatMap(recalled(in:))
             .flatMap(lots(meeting:))
         let reader: RecallReader = try recallsAsOfLastBlock()
-        let undecided: [DRECRange] = try undecidedRuns(reader) + reader.confirmedRanges()
+        let undecided: [DRECRange] = try undecidedRuns(reader) + reader.namedRanges()
         let doubted: [DRECRange] = (undecided + recalled.map(\.range)).merged
             .subtracting(recalled.filter { $0.replacedBy != nil }.map(\.range))
         var months: [CivilMonth: UInt64] = [:]

@@ -120,6 +120,9 @@ enum ChainSchema {
         migrator.registerMigration("energy approved by banned reviewers") {
             try ChainAccess($0).indexBannedApprovals()
         }
+        migrator.registerMigration("approvals of banned reviewers before a snapshot") {
+            if try ChainAccess($0).base() != nil { try ChainAccess($0).indexBannedApprovals() }
+        }
     }
 
     private static func addLapses(_ db: Database) throws {

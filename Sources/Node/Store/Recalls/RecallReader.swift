@@ -11,7 +11,8 @@ final class RecallReader {
     private let time: Timestamp
     private var statuses: [LogIndex: ProtoRecallStatus] = [:]
     private var decisions: [DeviceID: [ProtoRecallTerms]] = [:]
-    private var named: [PoolID: (open: [DRECRange], confirmed: [DRECRange])] = [:]
+    private var named: [AccountID?: [DRECRange]] = [:]
+    private var producers: [PoolID: AccountID?] = [:]
     private var restrictions: [UInt64: Restrictions] = [:]
     private var hasAny: Bool?
 
@@ -28,14 +29,13 @@ final class RecallReader {
     /// The facts about D-RECs that a recall names, but has not marked.
     func factsOfUnmarked(in range: DRECRange) throws -> [Standing.Fact] {
         guard try areThereAny() else { return [] }
-        let named: (open: [DRECRange], confirmed: [DRECRange]) = try named(in: range.series.project)
-        let confirmed: [DRECRange] = [range].intersecting(named.confirmed)
-        let all: [DRECRange] = ([range].intersecting(named.open) + confirmed).merged
-        let marked: [DRECRange] = try all.flatMap(access.lots(meeting:)).filter(isRecalled).map(
+        let named: [DRECRange] = try [range].intersecting(named(in: range.series.project))
+        let marked: [DRECRange] = try named.flatMap(access.lots(meeting:)).filter(isRecalled).map(
             \.range
         ).merged
-        return all.subtracting(marked).map { .note(.recallProposed, $0) }
-            + confirmed.subtracting(marked).map { .verdict(.doubted, $0) }
+        return named.subtracting(marked).flatMap {
+            [.verdict(.doubted, $0), .note(.recallProposed, $0)]
+        }
     }
 
     /// The recall that keeps a device from issuing.
@@ -49,10 +49,15 @@ final class RecallReader {
         return restrictions[owner]?.pause(of: device, baseline)?.entry
     }
 
-    /// The D-RECs that recalls in force name, marked or not.
-    func confirmedRanges() throws -> [DRECRange] {
+    /// The D-RECs that recalls freeze or put in doubt, of one producer or of all.
+    func namedRanges(of producer: AccountID? = nil) throws -> [DRECRange] {
         guard try areThereAny() else { return [] }
-        return try access.recalls(at: time).filter(\.status.isInForce).flatMap(\.ranges).merged
+        if let known = named[producer] { return known }
+        let recalls: [RecallRecord] = try access.recalls(of: producer, at: time)
+        let live: [DRECRange] = recalls.filter(\.isLive).flatMap(\.ranges)
+        let found: [DRECRange] = try (live + access.undecidedRanges(of: recalls)).merged
+        named[producer] = found
+        return found
     }
 
     private func areThereAny() throws -> Bool {
@@ -63,17 +68,15 @@ final class RecallReader {
         return hasAny == true
     }
 
-    private func named(in id: PoolID) throws -> (open: [DRECRange], confirmed: [DRECRange]) {
-        if let known = named[id] { return known }
+    /// A reservation's pool may hold the energy of any producer.
+    private func named(in id: PoolID) throws -> [DRECRange] {
+        if let known = producers[id] { return try namedRanges(of: known) }
         guard let pool = try access.message(ProtoProjectValue.self, for: .project(id)) else {
-            return ([], [])
+            return []
         }
-        let recalls: [RecallRecord] = try access.recalls(
-            of: pool.kind == .reservation ? nil : AccountID(pool.owner), at: time)
-        let open: [DRECRange] = recalls.filter { $0.status == .open }.flatMap(\.ranges).merged
-        let confirmed: [DRECRange] = recalls.filter(\.status.isInForce).flatMap(\.ranges).merged
-        named[id] = (open, confirmed)
-        return (open, confirmed)
+        let producer: AccountID? = pool.kind == .reservation ? nil : AccountID(pool.owner)
+        producers.updateValue(producer, forKey: id)
+        return try namedRanges(of: producer)
     }
 
     func isRecalled(_ lot: LotRecord) throws -> Bool { try !facts(about: lot).isEmpty }

@@ -54,6 +54,7 @@ struct SnapshotReadModels {
         try access.indexState()
         try access.indexAllDoubles()
         try access.indexAllSuspendedRuns()
+        try access.indexBannedApprovals()
     }
 
     private mutating func add(_ name: String, _ amount: UInt64) {

@@ -27,7 +27,7 @@ struct AccountFaults {
         let reader = StandingReader(access, at: time)
         var suspects = try findFrozen(access) + reader.doubtedByBans()
         suspects += try Self.doubleClaims(access) + access.suspendedRuns()
-        suspects += try reader.recalls.confirmedRanges()
+        suspects += try reader.recalls.namedRanges()
         for range in suspects.merged {
             let lots = try access.lots(meeting: range).filter { $0.status != .retired }
             for lot in try reader.assessed(lots) {

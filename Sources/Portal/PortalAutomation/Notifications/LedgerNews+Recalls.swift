@@ -18,14 +18,10 @@ extension LedgerNews {
         }
         let all: [LedgerNews] =
             switch change.step {
-            case .open: [toProducer(.recallOpened)]
+            case .open: [toProducer(.recallOpened), toHolders(.certificatesDoubted)]
             case .confirm: [toProducer(.replacementsOwed), toHolders(.certificatesRecalled)]
             case .appeal: [to(AccountID.initiative.rawValue, .recallAppealed, amount)]
             case .uphold: [toProducer(.recallUpheld), toHolders(.recallUpheld)]
-            // Holders have not heard of a recall that its own reviewer withdraws.
-            case .dismiss
-            where body.account != AccountID.initiative.rawValue && body.recall.step == .dismiss:
-                [toProducer(.recallDismissed)]
             case .dismiss: [toProducer(.recallDismissed), toHolders(.recallDismissed)]
             // Only the holder can waive, and it knows.
             case .replace where body.recall.replacements.isEmpty: []

@@ -118,8 +118,8 @@ package struct ClaimsPage: VisitorPage {
             """, ["amount": standing.recalled])
         let doubted = Phrase(
             """
-            This report is out of date: a suspension puts {amount} kWh of it in doubt. Make it \
-            again to leave them out, or wait until the suspension is lifted.
+            This report is out of date: {amount} kWh of it are doubted. Make it again to leave \
+            them out, or wait until the doubt ends.
             """, ["amount": standing.doubted])
         var warnings: [Phrase] = []
         if standing.void + standing.questioned + standing.replaced > 0 {

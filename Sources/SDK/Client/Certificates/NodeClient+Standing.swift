@@ -82,14 +82,14 @@ extension NodeClient {
         throw ClientFailure.refused(Phrase(sentences: sentences.compactMap(\.self)))
     }
 
-    /// The recalls that have marked some of these parts, or may yet; newest first.
+    /// The recalls that have marked some of these parts, or put them in doubt; newest first.
     package func recalls(of parts: [Standing.Part]) async throws -> [V1.Recall] {
         let ranges: [DRECRange] = parts.filter {
             $0.isRecalled || $0.notes.contains(.recallProposed)
         }.map(\.range).merged
         guard !ranges.isEmpty else { return [] }
         return try await all(.recalls()).filter {
-            $0.status.isLive && !$0.ranges.intersecting(ranges).isEmpty
+            ($0.status.isLive || $0.status == .lapsed) && !$0.ranges.intersecting(ranges).isEmpty
         }
     }
 

@@ -21,10 +21,10 @@ extension Business {
     }
 
     private func refusal(of recall: RecallCase) -> ClientFailure {
-        .refused(
-            FailureReason(
-                .recallInvalid,
-                Phrase("Its status: {status}.", ["status": recall.pending.status.phrase])))
+        let status: ProtoRecallStatus = recall.pending.status
+        var sentences: [Phrase] = [Phrase("Its status: {status}.", ["status": status.phrase])]
+        if status == .lapsed { sentences.append(status.explanation(until: "")) }
+        return .refused(FailureReason(.recallInvalid, Phrase(sentences: sentences)))
     }
 
     // MARK: Confirming

@@ -15,17 +15,6 @@ struct StandingBanner {
     init(_ record: ProvenanceRecord, names: inout AccountNames) async throws {
         let parts = record.standing.parts
         let worst = parts.worst
-        if !worst.isFault, let named = parts.noted.first(where: { $0.note == .recallProposed }) {
-            icon = .warning
-            tone = "waiting"
-            answer = tr(
-                "A reviewer reports that {amount} kWh are false.", ["amount": named.kilowattHours])
-            more = tr(
-                "They are recalled if a second reviewer confirms <a>the recall</a>.",
-                link: "/recalls"
-            )
-            return
-        }
         (icon, tone) = Self.look(of: worst)
         guard parts.amounts.count == 1 else {
             answer = HTML(parts.sentence(about: worst))
@@ -109,7 +98,9 @@ struct StandingBanner {
                 "They were replaced or settled in <a>entry {number}</a>.",
                 ["number": String($0.rawValue)], link: "/entries/\($0.rawValue)")
         }
-        return (recalls + replacements).map { " " + $0 }.joined(by: .empty)
+        let isNamed: Bool = record.standing.parts.contains { $0.notes.contains(.recallProposed) }
+        let list: [HTML] = isNamed ? [tr("See <a>the recalls</a>.", link: "/recalls")] : []
+        return (recalls + replacements + list).map { " " + $0 }.joined(by: .empty)
     }
 
     /// How the freeze ends, if that is the same for all frozen energy; the history has each part.
