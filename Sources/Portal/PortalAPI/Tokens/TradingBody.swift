@@ -90,7 +90,7 @@ struct TradingBody {
     func move() throws -> (any MoveRequest)? {
         switch kind {
         case .transfer: try TransferRequest(parsing: text)
-        case .redemption: try RedemptionRequest(preferring: .country, parsing: text)
+        case .redemption: try RedemptionRequest(parsing: text)
         case .reservation: nil
         }
     }

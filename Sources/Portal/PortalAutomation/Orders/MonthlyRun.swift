@@ -71,7 +71,8 @@ struct MonthlyRun {
                     guard moved < goal else { return OrderAmount(0) }
                     var rest =
                         if let lots { lots } else {
-                            try await terms.choose(goal - moved, from: available())[...]
+                            try await trading.choose(
+                                goal - moved, from: available(), for: terms, in: order.month)[...]
                         }
                     let ranges = Holdings.portion(of: &rest, upTo: goal - moved)
                     lots = rest

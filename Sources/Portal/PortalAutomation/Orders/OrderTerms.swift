@@ -82,8 +82,7 @@ extension OrderTerms: Codable {
         var order: MonthlyOrder = .init(
             destination, percent: number(stored.share) ?? 100, maximum: number(stored.most),
             origin: origin)
-        // Orders from before 0.12.0 were placed for energy of any year, and keep their terms.
-        order.takesAnyYear = stored.deed == Stored.redeem && stored.anyYear != "no"
+        order.takesAnyYear = stored.anyYear == "yes"
         self = .move(order)
     }
 
@@ -104,7 +103,7 @@ extension OrderTerms: Codable {
             case .transfer(let recipient):
                 stored = Stored(deed: Stored.transfer, to: recipient.text)
             }
-            if stored.deed == Stored.redeem, !order.takesAnyYear { stored.anyYear = "no" }
+            if stored.deed == Stored.redeem { stored.anyYear = order.takesAnyYear ? "yes" : "no" }
             stored.share = "\(order.percent)"
             stored.most = order.maximum.map { "\($0)" }
             stored.made = order.origin.country?.description

@@ -96,5 +96,8 @@ package enum PortalSchema {
         migrator.registerMigration("23: results of orders as JSON") { db in
             try db.execute(sql: orderResultConversion)
         }
+        migrator.registerMigration("24: orders redeem energy of their own year") { db in
+            for change in orderYearChanges { try db.execute(sql: change) }
+        }
     }
 }

@@ -58,6 +58,8 @@ extension NoticeKind {
             Phrase("If you had redeemed the recalled certificates, redeem their replacements.")
         case .saleOpened, .salePaid, .paymentDue, .paymentOverdue, .saleCancelled:
             Phrase("Compare the sale’s invoices with your bank statement.")
+        case .orderChanged:
+            Phrase("If an order should also take energy of other years, end it and place it again.")
         case .invoiceDue:
             Phrase("Open the sale, and send its invoice.")
         case .reservationChanged, .reservationDeclined:

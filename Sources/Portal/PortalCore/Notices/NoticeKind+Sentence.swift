@@ -41,7 +41,7 @@ extension NoticeKind {
         case .certificatesFrozen: Phrase("Certificates that you hold or redeemed were frozen")
         case .certificatesDoubted:
             Phrase(
-                "A suspension puts {amount} kWh in doubt: do not sell, pay for or redeem them",
+                "{amount} kWh are in doubt: do not sell, pay for or redeem them",
                 ["amount": amount])
         case .certificatesCleared:
             Phrase(
@@ -69,6 +69,8 @@ extension NoticeKind {
                 ["amount": PhraseValue.number(amount.millionth), "name": name])
         case .orderDone: Phrase("Your order was done")
         case .orderFailed: Phrase("Your order was not done")
+        case .orderChanged:
+            Phrase("Your monthly orders now redeem only energy of the electricity’s own year")
         case .reservationRequested:
             Phrase("{name} asks to reserve your devices’ energy", ["name": name])
         case .reservationAccepted: Phrase("{name} accepted your reservation", ["name": name])

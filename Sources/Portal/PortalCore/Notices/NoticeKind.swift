@@ -10,6 +10,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     case certificatesWithdrawn, registryCancelled
 
     case certificatesReceived, certificatesSold, unitsReceived, orderDone, orderFailed
+    case orderChanged
     case reservationRequested, reservationAccepted, reservationDeclined, reservationChanged
     case registryIssued, registryRefused, registryDeadline
 
@@ -117,7 +118,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .issuedAsDeclared: Rule(.readings, [.devices, .metering], .summed, .papers)
         case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)
         case .certificatesSold, .unitsReceived: Rule(.trading, .trading, .summed, .market)
-        case .orderDone, .orderFailed: Rule(.trading, .trading, .single, .orders)
+        case .orderDone, .orderFailed, .orderChanged: Rule(.trading, .trading, .single, .orders)
         case .reservationRequested, .reservationAccepted, .reservationDeclined, .reservationChanged:
             Rule(.trading, .trading, .summed, .reservations)
         case .importDone, .importRefusedRows, .importStopped, .sourceFailed, .paymentsRefused:

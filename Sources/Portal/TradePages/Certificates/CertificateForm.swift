@@ -26,7 +26,7 @@ enum CertificateForm: String {
     static func request(_ values: FormValues) throws -> any MoveRequest {
         let text = names.text(in: values)
         return switch CertificateForm(values) {
-        case .redeem: try RedemptionRequest(preferring: .yearAndCountry, parsing: text)
+        case .redeem: try RedemptionRequest(parsing: text)
         case .transfer: try TransferRequest(parsing: text)
         case .withdraw: try WriteOffRequest(parsing: text)
         case nil: throw noAction

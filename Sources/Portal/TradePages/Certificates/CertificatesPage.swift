@@ -30,8 +30,8 @@ struct CertificatesPage: VisitorPage {
                 .answer
         } catch let invalid as InvalidRequest {
             let form = CertificateForm.names.state(values, invalid)
-            // Only the forms for registry certificates name ranges.
-            return values.filled("drecs") == nil
+            // Only a sale's form and the forms for registry certificates name ranges.
+            return values.filled("drecs") == nil || values.filled("sale") != nil
                 ? try await page(form)
                 : try await RegistryCertificatesPage(visit: visit).page(form)
         }

@@ -71,7 +71,7 @@ struct CertificatesView {
         guard let year = model.suggestedYear else { return form.alert("amount") + sources }
         let oldest = amount(anyVintage: Phrase("Oldest first"))
         let redeem =
-            amount(anyVintage: Phrase("Best match for the year and country"))
+            amount(anyVintage: Phrase("The year of consumption"))
             + CertificateForm.claimFields(for: model.holder) + [CertificateForm.periodField(year)]
         let withdraw = HTML.folded(
             tr("Write off"), isOpen: CertificateForm(form.values) == .withdraw,

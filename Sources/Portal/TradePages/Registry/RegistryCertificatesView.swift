@@ -125,9 +125,12 @@ struct RegistryCertificatesView {
             "drecs", tr("Certificates"), value: first.shortName,
             hint: tr("A row of the table or a part of it, such as EAC104-2026-1..2."),
             suggestions: usable.map(\.shortName))
+        let vintage = HTML.FormField(
+            "year", tr("Year generated"), .input("number"),
+            hint: tr("Only if it is not the year of consumption."), isRequired: false)
         let claim =
             CertificateForm.claimFields(for: nil) + [
-                CertificateForm.periodField(first.series.vintage)
+                CertificateForm.periodField(first.series.vintage), vintage,
             ]
         return CertificateForm.cards(
             redeem: CertificateForm.redeem.html(form, [which] + claim, asksOrigin: false),

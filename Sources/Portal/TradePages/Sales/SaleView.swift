@@ -184,6 +184,14 @@ struct SaleView {
 
     private var redemption: HTML {
         guard let year = model.redeemable.map(\.series.vintage).max() else { return .empty }
+        let ranges: [DRECRange] = model.redeemable.filter { $0.series.vintage == year }
+        let otherYears: HTML =
+            ranges.count == model.redeemable.count
+            ? .empty
+            : .paragraph(
+                tr(
+                    "Each year’s energy gets its own statement, beginning with {year}.",
+                    ["year": String(year)]))
         let fields: [HTML.FormField] =
             CertificateForm.claimFields(for: model.parties[deal.buyer]) + [
                 CertificateForm.periodField(year)
@@ -191,17 +199,18 @@ struct SaleView {
         let hidden: [HTML] = [
             HTML.formNumber, .hidden("deed", CertificateForm.redeem.rawValue),
             .hidden("sale", deal.thread.number.urlText),
-            .hidden("amount", "\(model.redeemable.kilowattHours)"),
-            .hidden("drecs", model.redeemable.map(\.description).joined(separator: " ")),
+            .hidden("amount", "\(ranges.kilowattHours)"),
+            .hidden("drecs", ranges.map(\.description).joined(separator: " ")),
         ]
         return .paragraph(
             tr("The certificates are yours. Redeem them to get a statement."),
             tr(
                 "For a report on your consumption, <a>plan it under Reports</a> instead.",
                 link: .reports))
+            + otherYears
             + .form(
                 .certificateReview,
-                tr("Redeem {amount} kWh", ["amount": model.redeemable.kilowattHours]),
+                tr("Redeem {amount} kWh", ["amount": ranges.kilowattHours]),
                 isQuestion: true, "\(hidden)" + .fields(fields))
     }
 

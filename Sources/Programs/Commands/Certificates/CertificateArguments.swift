@@ -14,14 +14,13 @@ struct CertificateArguments: ParsableArguments {
             such as 120kWh.
             """)
     var drecs: [String]
-    @Option(help: "With an amount: the year of generation.") var vintage: YearArgument?
+    @Option(help: "The year of generation.") var vintage: YearArgument?
     @Option(help: "With an amount: country of generation, such as KEN.") var country: String?
     @Option(help: "With an amount: the off-taker, such as school.") var offTaker: String?
     @Option(help: "With an amount: device type, such as mini-grid.") var deviceType: String?
     @Option(help: "With an amount: the weakest grade, such as reviewed.") var minGrade: String?
 
-    /// - Parameter vintage: the year of generation for an amount without `--vintage`.
-    func selection(vintage: UInt32? = nil) throws -> CertificateSelection {
+    func selection() throws -> CertificateSelection {
         guard let count = try CertificateArguments.count(drecs) else {
             let ranges = try drecs.map { text in
                 if UInt64(decimal: text) != nil {
@@ -37,7 +36,7 @@ struct CertificateArguments: ParsableArguments {
             return .ranges(ranges)
         }
         var origin = EnergyOrigin()
-        origin.vintage = self.vintage?.value ?? vintage
+        origin.vintage = vintage?.value
         origin.country = try country.map { try Country.argument($0, "--country") }
         origin.offTaker = try offTaker.map(OptionValue.offTaker)
         origin.kind = try deviceType.map(OptionValue.deviceType)

@@ -10,9 +10,9 @@ struct RedeemCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "redeem", abstract: "Redeem D-RECs, publicly and permanently.",
         discussion: """
-            On a terminal it first shows what will be public and asks for confirmation. It warns \
-            if the energy was generated outside the market or the period of consumption. For a \
-            report, use drec claim instead: it binds the redemptions to your claim.
+            It takes D-RECs of the period's years, and refuses others unless --vintage names their \
+            year. On a terminal it first shows what will be public and asks for confirmation. For \
+            a report, use drec claim instead: it binds the redemptions to your claim.
 
             Example: drec redeem 120kWh --beneficiary "Acme Kenya Ltd" --location KEN \
             --purpose "Scope 2 report 2025" --year 2025 --key buyer.key --account A3
@@ -32,9 +32,9 @@ struct RedeemCommand: AsyncParsableCommand {
             throw ClientFailure.refused("--location: there is no country \(self.location)")
         }
         let request = RedemptionRequest(
-            try certificates.selection(vintage: self.period.year?.value),
+            try certificates.selection(),
             Claim(beneficiary: beneficiary, location: country.code, purpose: purpose),
-            period: period, preferring: .country)
+            period: period, vintage: certificates.vintage?.value)
         let preview = try await signing.trading().preview(request)
         if let warning = preview.scope.warning { Output.note("warning: \(warning)") }
         let count = preview.certificates.kilowattHours

@@ -1,64 +1,42 @@
 import Ledger
 package import LedgerSchema
-import Localization
+package import Localization
 package import Primitives
 import Wire
 
 /// The D-RECs that an account can transfer or redeem.
 package struct Holdings {
-    /// Available runs of D-RECs, the oldest vintage first.
+    /// Available D-RECs, the oldest vintage first. No range spans two lots.
     package let ranges: [DRECRange]
     /// The parts of its lots that are frozen or doubted, which no amount takes.
     package let withheld: [Standing.Part]
-    private let vintage: UInt32?
-    private let country: CountryCode?
+    private let origin: EnergyOrigin
+    private let years: ClosedRange<UInt32>?
 
+    /// - Parameters:
+    ///   - origin: D-RECs count only if they are wholly of it.
+    ///   - years: the vintages, unless the origin names one; nil for all.
     package init(
-        of account: AccountID, vintage: UInt32? = nil, country: CountryCode? = nil,
-        _ client: NodeClient
+        of account: AccountID, from origin: EnergyOrigin = EnergyOrigin(),
+        in years: ClosedRange<UInt32>? = nil, _ client: NodeClient
     ) async throws {
-        self.vintage = vintage
-        self.country = country
-        let parts = try await client.parts(of: account, .plain, vintage: vintage, country: country)
+        let years: ClosedRange<UInt32>? = origin.vintage.map { $0...$0 } ?? years
+        var origin: EnergyOrigin = origin
+        if years?.count == 1 { origin.vintage = years?.lowerBound }
+        self.origin = origin
+        self.years = years
+        let parts: [Standing.Part] = try await client.parts(
+            of: account, .plain, vintage: origin.vintage, country: origin.country
+        ).filter { years?.contains($0.range.series.vintage) ?? true }
         withheld = parts.faults
-        ranges = parts.filter { $0.verdict == .available }.map(\.range).oldestFirst
-    }
-
-    /// Exactly `count` D-RECs that are wholly of some origin.
-    ///
-    /// - Throws: a refusal if the account holds fewer.
-    package static func matching(
-        _ origin: EnergyOrigin, of account: AccountID, _ count: UInt64,
-        for purpose: CertificateChoice.Purpose, _ client: NodeClient
-    ) async throws -> CertificateChoice {
-        let runs = try await runs(of: origin, of: account, client)
-        let held = runs.reduce(0) { $0 + $1.count }
-        guard held >= count else {
-            throw ClientFailure.refused(
-                Phrase(
-                    "The account holds {held} kWh that are wholly of that origin, not {wanted}.",
-                    ["held": held, "wanted": count]))
-        }
-        return CertificateChoice(count, from: runs, for: purpose)
-    }
-
-    /// All available D-RECs that are wholly of some origin, the oldest vintage first. No range
-    /// spans two lots.
-    package static func all(
-        of origin: EnergyOrigin, of account: AccountID, _ client: NodeClient
-    ) async throws -> [DRECRange] {
-        let lots = try await Holdings(
-            of: account, vintage: origin.vintage, country: origin.country, client
-        ).ranges.sorted()
-        var found = lots
+        var lots: [DRECRange] = parts.filter { $0.verdict == .available }.map(\.range).sorted()
         if origin.needsSearch {
-            let runs = try await runs(of: origin, of: account, client)
-            found = lots.intersecting(runs.sorted())
+            lots = lots.intersecting(try await Self.runs(of: origin, of: account, client).sorted())
         }
-        return found.oldestFirst
+        ranges = lots.oldestFirst
     }
 
-    /// The start of a result of ``all(of:of:_:)`` that one transaction can move, at most `count`
+    /// The start of a list of lots that one transaction can move, at most `count`
     /// D-RECs. It is removed from the list.
     package static func portion(of lots: inout ArraySlice<DRECRange>, upTo count: UInt64)
         -> [DRECRange]
@@ -67,7 +45,7 @@ package struct Holdings {
         var missing = count
         for _ in 0..<LedgerLimits.lotsConsumedPerTransaction {
             guard missing > 0, let lot = lots.first else { break }
-            let part = take(missing, from: [lot])
+            let part = [lot].first(kilowattHours: missing)
             if let last = runs.last, case let joined = ([last] + part).merged, joined.count == 1 {
                 runs[runs.count - 1] = joined[0]
             } else {
@@ -112,36 +90,38 @@ package struct Holdings {
         return sums.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
-    /// Exactly `count` D-RECs, in few ranges.
-    ///
-    /// - Throws: if the account holds less.
-    package func take(_ count: UInt64, for purpose: CertificateChoice.Purpose) throws
-        -> CertificateChoice
-    {
-        let held = ranges.reduce(0) { $0 + $1.count }
-        guard held >= count else {
-            let faults = withheld.amounts.map { verdict, energy in
-                switch verdict {
-                case .frozen where withheld.areRecalled:
-                    Phrase("{energy} kWh more are recalled.", ["energy": energy])
-                case .frozen: Phrase("{energy} kWh more are frozen.", ["energy": energy])
-                case .doubted: Phrase("{energy} kWh more are doubted.", ["energy": energy])
-                default: Phrase("{energy} kWh more cannot be used.", ["energy": energy])
-                }
+    /// The reason why these D-RECs do not make an amount; nil if they do.
+    package func shortage(of wanted: UInt64) -> Phrase? {
+        guard ranges.kilowattHours < wanted else { return nil }
+        let faults: [Phrase] = withheld.amounts.map { verdict, energy in
+            switch verdict {
+            case .frozen where withheld.areRecalled:
+                Phrase("{energy} kWh more are recalled.", ["energy": energy])
+            case .frozen: Phrase("{energy} kWh more are frozen.", ["energy": energy])
+            case .doubted: Phrase("{energy} kWh more are doubted.", ["energy": energy])
+            default: Phrase("{energy} kWh more cannot be used.", ["energy": energy])
             }
-            throw ClientFailure.refused(Phrase(sentences: [shortage(held, of: count)] + faults))
         }
-        return CertificateChoice(count, from: ranges, for: purpose)
+        let held: Phrase = sentence(ranges.kilowattHours, insteadOf: wanted)
+        return origin.needsSearch ? held : Phrase(sentences: [held] + faults)
     }
 
-    private func shortage(_ held: UInt64, of wanted: UInt64) -> Phrase {
-        switch (country, vintage) {
+    private func sentence(_ held: UInt64, insteadOf wanted: UInt64) -> Phrase {
+        guard !origin.needsSearch else {
+            return Phrase(
+                "The account holds {held} kWh that are wholly of that origin, not {wanted}.",
+                ["held": held, "wanted": wanted])
+        }
+        let span: String? = years.map {
+            $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)–\($0.upperBound)"
+        }
+        return switch (origin.country, span) {
         case (nil, nil):
             Phrase("The account holds {held} kWh, not {wanted}.", ["held": held, "wanted": wanted])
         case (nil, let year?):
             Phrase(
                 "The account holds {held} kWh generated in {year}, not {wanted}.",
-                ["held": held, "year": "\(year)", "wanted": wanted])
+                ["held": held, "year": year, "wanted": wanted])
         case (let country?, nil):
             Phrase(
                 "The account holds {held} kWh ({country}), not {wanted}.",
@@ -149,12 +129,7 @@ package struct Holdings {
         case (let country?, let year?):
             Phrase(
                 "The account holds {held} kWh ({country}) generated in {year}, not {wanted}.",
-                ["held": held, "country": country, "year": "\(year)", "wanted": wanted])
+                ["held": held, "country": country, "year": year, "wanted": wanted])
         }
-    }
-
-    /// The first D-RECs of some ranges, ascending; fewer if they have fewer.
-    package static func take(_ count: UInt64, from ranges: [DRECRange]) -> [DRECRange] {
-        ranges.first(kilowattHours: count).merged
     }
 }

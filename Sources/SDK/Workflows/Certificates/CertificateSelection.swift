@@ -63,23 +63,22 @@ extension RequestReader {
 }
 
 extension Trading {
-    /// - Parameters:
-    ///   - preferred: narrower origins, of which the first with enough certificates is taken.
-    ///   - allowsFaults: whether named ranges may be frozen or doubted. An amount never is.
+    /// - Parameter vintage: another year that named ranges may be from.
     func select(
-        _ selection: CertificateSelection, for purpose: CertificateChoice.Purpose = .redemption,
-        preferring preferred: [EnergyOrigin] = [],
-        allowsFaults: Bool = false
+        _ selection: CertificateSelection, for use: CertificateUse, naming vintage: UInt32? = nil
     ) async throws -> SelectedCertificates {
         let ranges: [DRECRange]
         var broken: DRECRange?
-        switch selection {
-        case .ranges(let named):
-            if !allowsFaults { try await client.requireUsable(named) }
+        switch (selection, use) {
+        case (.ranges(let named), .writeOff):
+            // A holder may give up frozen and doubted D-RECs.
             ranges = named.sorted()
-        case .amount(let count, let origin):
-            let choice: CertificateChoice = try await take(
-                count, of: origin, for: purpose, preferring: preferred)
+        case (.ranges(let named), _):
+            try await client.requireUsable(named)
+            try use.checkYears(of: named, naming: vintage)
+            ranges = named.sorted()
+        case (.amount(let count, let origin), _):
+            let choice: CertificateChoice = try await take(count, of: origin, for: use)
             ranges = choice.ranges
             if choice.broken != nil, try await client.irecProgramme() != nil {
                 broken = choice.broken
@@ -113,22 +112,15 @@ extension Trading {
         return Holdings.portions(of: movable)
     }
 
-    private func take(
-        _ count: UInt64, of origin: EnergyOrigin, for purpose: CertificateChoice.Purpose,
-        preferring preferred: [EnergyOrigin] = []
-    ) async throws -> CertificateChoice {
-        for narrower in preferred {
-            do { return try await take(count, of: narrower, for: purpose) } catch ClientFailure
-                .refused
-            {
-                continue
-            }
+    private func take(_ count: UInt64, of origin: EnergyOrigin, for use: CertificateUse)
+        async throws -> CertificateChoice
+    {
+        let held: Holdings = try await holdings(of: origin, for: use)
+        if let shortage = held.shortage(of: count) {
+            let isLimitedByPeriod: Bool = use.years != nil && origin.vintage == nil
+            let advice: [Phrase] = isLimitedByPeriod ? [CertificateUse.otherYearAdvice] : []
+            throw ClientFailure.refused(Phrase(sentences: [shortage] + advice))
         }
-        guard !origin.needsSearch else {
-            return try await Holdings.matching(origin, of: account, count, for: purpose, client)
-        }
-        return try await Holdings(
-            of: account, vintage: origin.vintage, country: origin.country, client
-        ).take(count, for: purpose)
+        return try await choose(count, from: held.ranges, for: use)
     }
 }

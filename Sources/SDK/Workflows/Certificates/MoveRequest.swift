@@ -1,4 +1,3 @@
-import Client
 package import LedgerSchema
 import Primitives
 
@@ -19,7 +18,7 @@ extension MoveRequest {
             rest.certificates = .amount(count - min(count, moved), origin)
         case .ranges(let named):
             let ranges: [DRECRange] = named.merged
-            rest.certificates = .ranges(ranges.subtracting(Holdings.take(moved, from: ranges)))
+            rest.certificates = .ranges(ranges.subtracting(ranges.first(kilowattHours: moved)))
         }
         return rest
     }

@@ -7,56 +7,38 @@ import Wire
 
 /// A public and permanent claim to the energy of certificates.
 package struct RedemptionRequest: Equatable, Sendable {
-    /// The certificates that an amount takes before the oldest ones, if there are enough of them.
-    package enum Preference: Sendable {
-        case oldest
-        /// Generated in the country of consumption.
-        case country
-        /// Generated in the year and the country of consumption, or else in one of the two.
-        case yearAndCountry
-    }
-
     package var certificates: CertificateSelection
     package let claim: Claim
     /// The time of consumption.
     package let period: Period
-    package let preference: Preference
+    /// A year of generation that named ranges may have besides the period's. An amount has its
+    /// vintage in its origin.
+    package let vintage: UInt32?
+    /// Only a monthly order can ask for this.
+    var takesAnyYear: Bool = false
 
     package init(
         _ certificates: CertificateSelection, _ claim: Claim, period: Period,
-        preferring preference: Preference = .oldest
+        vintage: UInt32? = nil
     ) {
         self.certificates = certificates
         self.claim = claim
         self.period = period
-        self.preference = preference
+        self.vintage = vintage
     }
 
-    package init(
-        preferring preference: Preference = .oldest, parsing text: @escaping RequestText
-    ) throws(InvalidRequest) {
+    package init(parsing text: @escaping RequestText) throws(InvalidRequest) {
         var reader = RequestReader(text)
         let (certificates, claim) = (reader.selection(), reader.claim())
         let period = reader.required(.period, Phrase("Enter a year, such as 2025.")) { Period($0) }
+        let vintage: UInt32? = reader.origin().vintage
         guard let certificates, let claim, let period else { throw reader.invalid }
         try reader.invalid.check()
-        self.init(certificates, claim, period: period, preferring: preference)
+        self.init(certificates, claim, period: period, vintage: vintage)
     }
 
-    /// Narrower origins to try first, the best match first.
-    var preferredOrigins: [EnergyOrigin] {
-        guard case .amount(_, let origin) = certificates, preference != .oldest else { return [] }
-        var origins = [origin]
-        if origin.country == nil, origin.kind == nil, origin.offTaker == nil {
-            origins.insert(origin, at: 0)
-            origins[0].country = claim.location
-        }
-        if preference == .yearAndCountry, origin.vintage == nil {
-            var timely = origins
-            for index in timely.indices { timely[index].vintage = UInt32(period.firstDay.year) }
-            origins = timely + origins
-        }
-        return origins.dropLast()
+    var use: CertificateUse {
+        .redemption(in: claim.location, years: takesAnyYear ? nil : period.years)
     }
 
     func problems(at now: Timestamp) -> InvalidRequest {
@@ -97,8 +79,10 @@ package struct RedemptionPreview: Sendable {
 extension Trading {
     package func preview(_ request: RedemptionRequest) async throws -> RedemptionPreview {
         var invalid = request.problems(at: now)
+        // The period chooses the D-RECs, so a wrong one would be reported as a shortage too.
+        guard invalid.problems[.period] == nil else { throw invalid }
         let certificates = try await invalid.attempt(request.certificates.field) {
-            try await select(request.certificates, preferring: request.preferredOrigins)
+            try await select(request.certificates, for: request.use, naming: request.vintage)
         }
         guard let certificates, invalid.problems.isEmpty else { throw invalid }
         let scope = ClaimScope(

@@ -40,7 +40,7 @@ extension Trading {
     package func preview(_ request: WriteOffRequest) async throws -> WriteOffPreview {
         var invalid = InvalidRequest()
         let certificates = try await invalid.attempt(request.certificates.field) {
-            try await select(request.certificates, allowsFaults: true)
+            try await select(request.certificates, for: .writeOff)
         }
         guard let certificates else { throw invalid }
         return WriteOffPreview(certificates: certificates, reason: request.reason)

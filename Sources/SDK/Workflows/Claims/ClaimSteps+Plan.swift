@@ -157,9 +157,10 @@ private struct Planner {
     mutating func contribute(_ kilowattHours: UInt64) async throws {
         let official: [DRECRange] = lots.filter { $0.notes.contains(.registryNumber) }.map(\.range)
         while true {
-            let whole: [DRECRange] = outside.intersecting(official).wholeMegawattHours
-                .oldestFirst
-                .first(kilowattHours: kilowattHours - kilowattHours % WattHours.drecsPerEAC)
+            let whole: [DRECRange] = CertificateChoice(
+                kilowattHours - kilowattHours % WattHours.drecsPerEAC,
+                from: outside.intersecting(official).wholeMegawattHours, for: .redemption
+            ).ranges
             let chosen: [DRECRange] =
                 (whole
                 + CertificateChoice(

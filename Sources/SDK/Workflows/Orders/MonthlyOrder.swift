@@ -52,13 +52,17 @@ package struct MonthlyOrder: Equatable, Sendable {
         min(lots.kilowattHours * percent / 100, maximum ?? .max)
     }
 
-    /// The parts of those lots that an amount takes.
-    package func choose(_ amount: UInt64, from lots: [DRECRange]) -> [DRECRange] {
-        let purpose: CertificateChoice.Purpose =
-            if case .redeem = destination { .redemption } else { .transfer }
-        return lots.sorted().intersecting(
-            CertificateChoice(amount, from: lots, for: purpose).ranges
-        ).oldestFirst
+    fileprivate func use(in month: CivilMonth) -> CertificateUse {
+        guard case .redeem(let claim) = destination else { return .transfer }
+        return redemption(of: [], claim, in: month).use
+    }
+
+    fileprivate func redemption(of ranges: [DRECRange], _ claim: Claim, in month: CivilMonth)
+        -> RedemptionRequest
+    {
+        var request = RedemptionRequest(.ranges(ranges), claim, period: Period(month))
+        request.takesAnyYear = takesAnyYear
+        return request
     }
 }
 
@@ -75,11 +79,16 @@ extension Trading {
 
     /// All available certificates of the order's origin that a month's run may take.
     package func lots(for order: MonthlyOrder, in month: CivilMonth) async throws -> [DRECRange] {
-        var origin: EnergyOrigin = order.origin
-        if case .redeem = order.destination, !order.takesAnyYear {
-            origin.vintage = UInt32(CivilDay(month.start).year)
-        }
-        return try await Holdings.all(of: origin, of: account, client)
+        try await holdings(of: order.origin, for: order.use(in: month)).ranges
+    }
+
+    /// The parts of those lots that an amount takes.
+    package func choose(
+        _ amount: UInt64, from lots: [DRECRange], for order: MonthlyOrder, in month: CivilMonth
+    ) async throws -> [DRECRange] {
+        let choice: CertificateChoice = try await choose(
+            amount, from: lots, for: order.use(in: month))
+        return lots.sorted().intersecting(choice.ranges).oldestFirst
     }
 
     /// One transaction of a run, checked like a single redemption or transfer.
@@ -90,8 +99,7 @@ extension Trading {
     ) async throws -> AnyAction {
         switch order.destination {
         case .redeem(let claim):
-            try await preview(RedemptionRequest(.ranges(ranges), claim, period: Period(month)))
-                .actions[0]
+            try await preview(order.redemption(of: ranges, claim, in: month)).actions[0]
         case .transfer(let recipient):
             try await preview(TransferRequest(.ranges(ranges), to: recipient)).actions[0]
         }

@@ -26,9 +26,7 @@ package struct ReplacementPlan: Sendable {
     private(set) var debts: [Debt] = []
     private(set) var steps: [ProtoRecall] = []
     private var unpaid: [Debt] = []
-    /// The lots of each series, in the order in which they are given.
-    private var stock: [(series: SeriesID, lots: ArraySlice<DRECRange>)] = []
-    private var pools: [PoolID: V1.Project] = [:]
+    private var stock: ReplacementStock = .init()
 
     /// - Parameter devices: the producer's choice; nil takes from all that are not paused.
     package init(_ recall: RecallCase, from devices: DeviceRanges? = nil, _ client: NodeClient)
@@ -49,11 +47,16 @@ package struct ReplacementPlan: Sendable {
         }
         guard !debts.isEmpty else { return }
         let lots: [DRECRange] = try await Self.stock(of: producer, from: devices, client)
-        pools = try await client.projects(lots.map(\.series.project) + debts.map(\.series.project))
-        // The weakest D-RECs that fit go first, and the hardest debts choose first.
-        stock = Dictionary(grouping: lots, by: \.series).sorted { rank($0.key) < rank($1.key) }.map
-        { ($0, $1[...]) }
-        unpaid = debts.sorted { rank($0.series) > rank($1.series) }
+        let pools: [PoolID: V1.Project] = try await client.projects(
+            lots.map(\.series.project) + debts.map(\.series.project))
+        stock = ReplacementStock(
+            lots,
+            pools: pools.mapValues {
+                .init(
+                    country: $0.country, grade: $0.grade ?? .declared,
+                    isFacility: $0.facility != nil)
+            })
+        unpaid = debts
         let inEscrow: UInt64 = recall.owed - min(recall.owed, debts.flatMap(\.ranges).kilowattHours)
         allocate(upTo: shares(after: replaced, inEscrow: inEscrow))
         // A share that fits none of its holder's debts goes to the others.
@@ -84,7 +87,7 @@ package struct ReplacementPlan: Sendable {
         let claims: [ProportionalShares.Claim] = holders.map {
             .init(replaced: replaced[$0, default: 0], owed: owed[$0, default: 0])
         }
-        let spare: UInt64 = min(inEscrow, trial.stock.flatMap(\.lots).kilowattHours)
+        let spare: UInt64 = min(inEscrow, trial.stock.lots.kilowattHours)
         let shares: [UInt64] = ProportionalShares.divide(
             trial.given().kilowattHours + spare,
             among: claims + [.init(replaced: 0, owed: inEscrow)])
@@ -94,69 +97,40 @@ package struct ReplacementPlan: Sendable {
     /// - Parameter shares: a holder without one has no limit.
     private mutating func allocate(upTo shares: [AccountID: UInt64]) {
         var left: [AccountID: UInt64] = shares
-        for debt in unpaid.indices {
-            let holder: AccountID = unpaid[debt].holder
-            for source in sources(for: unpaid[debt].series) {
-                if isFacility(stock[source].series) {
-                    moveChoiceToFront(
-                        of: source,
-                        min(left[holder, default: .max], Array(unpaid[debt].ranges).kilowattHours))
-                }
-                while true {
-                    let amount: UInt64 = min(
-                        left[holder, default: .max], unpaid[debt].ranges.nextBatch.kilowattHours,
-                        stock[source].lots.nextBatch.kilowattHours)
-                    guard amount > 0 else { break }
-                    let settled: [DRECRange] = unpaid[debt].ranges.take(amount)
-                    let given: [DRECRange] = stock[source].lots.take(amount)
-                    steps.append(unpaid[debt].step(for: settled, giving: given))
-                    left[holder]? -= amount
-                }
+        let bySeries: [SeriesID: [Int]] = Dictionary(grouping: unpaid.indices) { unpaid[$0].series }
+        // The hardest debts choose first.
+        let order: [SeriesID] = bySeries.keys.sorted { stock.rank(of: $0) > stock.rank(of: $1) }
+        for series in order {
+            let indices: [Int] = bySeries[series, default: []]
+            var amounts: [UInt64] = []
+            for debt in indices.map({ unpaid[$0] }) {
+                let owed: UInt64 = Array(debt.ranges).kilowattHours
+                let amount: UInt64 = min(left[debt.holder, default: .max], owed)
+                left[debt.holder]? -= amount
+                amounts.append(amount)
+            }
+            let given: [[DRECRange]] = stock.take(amounts, replacing: series)
+            for (position, debt) in indices.enumerated() {
+                left[unpaid[debt].holder]? += amounts[position] - given[position].kilowattHours
+                addSteps(for: debt, giving: given[position])
             }
         }
     }
 
-    /// A facility's energy is replaced by a facility's where possible, so that it can be certified.
-    private func sources(for series: SeriesID) -> [Int] {
-        let all: [Int] = stock.indices.filter { fits(stock[$0].series, series) }
-        let alike: Set<Int> = .init(
-            all.filter { isFacility(stock[$0].series) == isFacility(series) })
-        return all.filter(alike.contains) + all.filter { !alike.contains($0) }
-    }
-
-    private func isFacility(_ series: SeriesID) -> Bool { pools[series.project]?.facility != nil }
-
-    private mutating func moveChoiceToFront(of source: Int, _ kilowattHours: UInt64) {
-        let lots: [DRECRange] = stock[source].lots.sorted()
-        let chosen: [DRECRange] = CertificateChoice(kilowattHours, from: lots, for: .transfer)
-            .ranges
-        stock[source].lots = (lots.intersecting(chosen) + lots.subtracting(chosen))[...]
-    }
-
-    private func rank(_ series: SeriesID) -> (grade: ProtoGrade, vintage: UInt32, pool: PoolID) {
-        (pools[series.project]?.grade ?? .declared, series.vintage, series.project)
-    }
-
-    private func fits(_ new: SeriesID, _ old: SeriesID) -> Bool {
-        pools[new.project]?.country == pools[old.project]?.country && new.vintage >= old.vintage
-            && rank(new).grade >= rank(old).grade
+    private mutating func addSteps(for debt: Int, giving lots: [DRECRange]) {
+        var rest: ArraySlice<DRECRange> = lots.sorted()[...]
+        while !rest.isEmpty {
+            let amount: UInt64 = min(unpaid[debt].ranges.nextBatch, rest.nextBatch)
+            let settled: [DRECRange] = unpaid[debt].ranges.take(amount)
+            steps.append(unpaid[debt].step(for: settled, giving: rest.take(amount)))
+        }
     }
 }
 
 extension ArraySlice<DRECRange> {
-    /// As many as one transaction takes.
-    fileprivate var nextBatch: [DRECRange] { Array(prefix(LedgerLimits.rangesPerAction)) }
-
-    /// Removes the first kWh of the next batch, and returns them.
-    fileprivate mutating func take(_ kilowattHours: UInt64) -> [DRECRange] {
-        let taken: [DRECRange] = nextBatch.first(kilowattHours: kilowattHours)
-        for part in taken {
-            if let rest = [self[startIndex]].subtracting([part]).first {
-                self[startIndex] = rest
-            } else {
-                removeFirst()
-            }
-        }
-        return taken
+    /// The kWh of the first ranges of one series, as many as one transaction takes.
+    fileprivate var nextBatch: UInt64 {
+        Array(prefix(LedgerLimits.rangesPerAction).prefix { $0.series == first?.series })
+            .kilowattHours
     }
 }
