@@ -62,7 +62,9 @@ package struct PortalServices: Service {
         scheduler.add(DeleteExpired(jobs: jobs))
         scheduler.add(DeliverProfiles(jobs: jobs))
         scheduler.add(LedgerFollower(context, node))
-        scheduler.add(Reminders(store: context.store, client: context.client))
+        scheduler.add(
+            Reminders(store: context.store, client: context.client, heldDocument: node.heldDocument)
+        )
         scheduler.add(OutageWatch(context.store, node.ledger))
         scheduler.add(
             NoticeDispatcher(

@@ -151,7 +151,7 @@ final class NoticeTests {
         try await store.add(Token(id: [1], key: own, name: "Meter", ends: newYear), at: 1)
         var counts: [Int] = []
         for days: UInt64 in [8, 7, 6] {
-            try await Reminders(store: store, client: client).run(
+            try await Reminders(store: store, client: client, heldDocument: { _ in nil }).run(
                 at: Timestamp(newYear - days * day))
             counts.append(try await send(at: newYear).count)
         }

@@ -95,9 +95,10 @@ extension ChainAccess: ProgressQueries {
             if let sale = thread.sales.first, ![.paid, .delivered].contains(sale.value.status) {
                 continue
             }
-            // A single message is an acceptance, or an invoice that the escrow has settled.
+            // A single message is an acceptance, or an invoice that the buyer has marked as paid.
             let messages: [DocumentRecord] = thread.documents.filter { $0.author != buyer }
-            if messages.count > 1, let last = messages.last {
+            let isDeliveredUnpaid: Bool = thread.sales.first?.value.paid == 0
+            if messages.count > 1 || isDeliveredUnpaid, let last = messages.last {
                 found.append((number, last.position))
             }
         }

@@ -6,10 +6,8 @@ import PortalCore
 import Primitives
 import Wire
 
-/// Reminders of recoveries, payments, invoices and registries. Their sources make each one unique.
+/// Reminders of recoveries, invoices and registries. Their sources make each one unique.
 extension Reminders {
-    private static let paymentWarningSeconds: UInt64 = 3 * Timestamp.secondsPerDay
-
     /// On days 7 and 13 of a pending change, or as soon after as the portal runs.
     static func recovery(of account: V1.Account, at now: Timestamp) -> Notice? {
         guard let due = account.recovery?.due, due > now else { return nil }
@@ -41,21 +39,6 @@ extension Reminders {
             $0.number > reservation.entry && $0.thread == $0.number
         }
         return request?.readers.first
-    }
-
-    static func payment(for sale: V1.Sale, at now: Timestamp) -> [Notice] {
-        // Older notices are deleted, and would then be repeated.
-        guard now.rawValue + paymentWarningSeconds >= sale.payBy.rawValue,
-            now.rawValue < sale.payBy.rawValue + 7 * Timestamp.secondsPerDay
-        else { return [] }
-        let isOverdue: Bool = sale.payBy < now
-        return ([sale.buyer] + (isOverdue ? [sale.seller] : [])).map {
-            Notice(
-                kind: isOverdue ? .paymentOverdue : .paymentDue, account: $0,
-                source: sale.entry.urlText, time: now,
-                amount: sale.kilowattHours, page: .sale(sale.request)
-            )
-        }
     }
 
     /// A month and a week before Evident's next deadline, or as soon after as the portal runs.
@@ -112,11 +95,7 @@ extension Reminders {
 
     func sales(of local: Set<AccountID>, at now: Timestamp) async throws -> [Notice] {
         guard !local.isEmpty else { return [] }
-        let unpaid: [V1.Sale] = try await client.all(
-            ListResource(SaleRecord.list, [.saleStatus: ProtoSaleStatus.unpaid]))
-        var notices: [Notice] = unpaid.flatMap { Self.payment(for: $0, at: now) }.filter {
-            local.contains($0.account)
-        }
+        var notices: [Notice] = try await payments(of: local, at: now)
         // The portal cannot read documents without a user, so it goes by the reservations.
         guard CivilDay(now).day <= 7 else { return notices }
         let month: CivilMonth = CivilMonth(ordinal: CivilMonth(now).ordinal - 1)

@@ -18,6 +18,8 @@ struct Reminders: Chore {
     let schedule: Schedule = Schedule("notifications", step: "reminders", every: .seconds(600))
     let store: PortalStore
     let client: NodeClient
+    /// The contents of a document, if this node has them.
+    let heldDocument: @Sendable (LogIndex) async throws -> Document?
 
     /// Can be repeated: a token is reported once, and waiting work once a day.
     func run(at now: Timestamp) async throws {

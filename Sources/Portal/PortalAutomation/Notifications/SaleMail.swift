@@ -52,18 +52,31 @@ struct SaleMail {
     static func load(_ notice: Notice, _ client: NodeClient, _ node: HostNode) async throws
         -> SaleMail?
     {
-        guard let number = notice.sale, let thread = try await client.first(.threads([number]))
-        else { return nil }
-        let network: Digest = try await client.get(.status).network.hash
+        guard let number = notice.sale else { return nil }
+        let deal: Deal? = try await client.storedDeal(
+            number, for: notice.client ?? notice.account, at: notice.time, from: node.heldDocument)
+        return deal.flatMap { SaleMail(notice, about: $0) }
+    }
+}
+
+extension NodeClient {
+    /// A sale from this node's own copies of the documents that an account may read.
+    func storedDeal(
+        _ number: LogIndex, for reader: AccountID, at now: Timestamp,
+        from heldDocument: (LogIndex) async throws -> Document?
+    ) async throws -> Deal? {
+        guard let thread = try await first(.threads([number])) else { return nil }
+        let network: Digest = try await get(.status).network.hash
         var documents: [OpenedDocument] = []
         for header in thread.documents {
-            let isReader: Bool = ([header.author] + header.readers).contains(
-                notice.client ?? notice.account)
-            let contents: Document? = isReader ? try await node.heldDocument(header.number) : nil
+            let isReader: Bool = ([header.author] + header.readers).contains(reader)
+            let contents: Document? = isReader ? try await heldDocument(header.number) : nil
             documents.append(OpenedDocument(header, contents?.profile.json, network: network))
         }
-        return DocumentThread(documents, sales: thread.sales)
-            .flatMap { Deal($0, at: notice.time) }.flatMap { SaleMail(notice, about: $0) }
+        guard let opened = DocumentThread(documents, sales: thread.sales),
+            let deal = Deal(opened, at: now)
+        else { return nil }
+        return try await holdingInvoices(of: [deal]).first
     }
 }
 
@@ -83,7 +96,8 @@ extension SaleEvent {
     fileprivate func causes(_ notice: Notice) -> Bool {
         switch kind {
         case .escrowed: notice.kind == .saleOpened
-        case .reportedPayment: notice.kind == .salePaid && notice.party == actor
+        case .reportedPayment where document == nil:
+            notice.kind == .salePaid && notice.party == actor
         case .delivered: notice.kind == .saleDelivered
         case .cancelled: notice.kind == .saleCancelled
         default: document?.header.number == notice.entry

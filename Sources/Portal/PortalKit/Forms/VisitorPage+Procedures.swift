@@ -209,12 +209,7 @@ extension Procedure {
     }
 
     private static func deliveryQuestion(_ effects: Phrase?) -> HTML {
-        let warning: HTML = tr(
-            """
-            A delivery cannot be undone. Unless you have recorded a payment, it also records the \
-            whole invoice as received.
-            """)
-        return .sentences([effects.map { HTML($0) } ?? .empty, warning])
+        .sentences([effects.map { HTML($0) } ?? .empty, tr("A delivery cannot be undone.")])
     }
 
     private func saleConfirmation(of values: FormValues) -> (question: HTML, yes: HTML)? {

@@ -216,10 +216,12 @@ struct OverviewPage: VisitorPage {
     private func payments(in deals: [Deal], _ totals: AccountTotals) async throws -> [Attention] {
         let holdsDoubted: Bool = totals.held(.doubted) + totals.held(.redeemedDoubted) > 0
         var steps: [Attention] = []
-        for deal in deals.reversed() where deal.buyer == visitor.account {
-            guard [.paid, .delivered, .agreed].contains(deal.stage), !deal.isReportedPaid,
-                !deal.account.payable.isEmpty, let outlook = deal.outlook
-            else { continue }
+        let payable: [Deal] = deals.filter {
+            $0.buyer == visitor.account && [.paid, .delivered, .agreed].contains($0.stage)
+                && !$0.isReportedPaid && !$0.account.payable.isEmpty
+        }
+        for deal in try await client.holdingInvoices(of: payable).reversed() {
+            guard !deal.hasHeldInvoice, let outlook = deal.outlook else { continue }
             // The totals spare a request for each delivered sale.
             let mayBeDoubted: Bool = deal.stage == .paid || deal.stage == .delivered && holdsDoubted
             if mayBeDoubted, try await business.isDoubted(deal) { continue }

@@ -141,8 +141,9 @@ struct InvoiceView {
         guard credit == nil else { return .empty }
         let reference: HTML = "<b>\(user: invoice.number)</b>"
         let transfer: HTML =
-            .prose(invoice.bank)
-            + .amounts([(tr("Payment reference"), reference)])
+            deal.isHeld(invoice)
+            ? .paragraph(tr("Payment is on hold until the seller invoices again."))
+            : .prose(invoice.bank) + .amounts([(tr("Payment reference"), reference)])
         let lines: [(name: HTML, amount: Int128)] =
             invoice.creditNotes.map {
                 (tr("Credit note {number}", ["number": $0.document.invoiceLink]), $0.total.minor)
@@ -225,6 +226,7 @@ extension Invoice {
     func badge(in deal: Deal, at now: Timestamp) -> HTML {
         if isCancelled { return .status(tr("Invoice cancelled"), .neutral) }
         if !isOpen { return .status(tr("Paid"), .good) }
+        if deal.isHeld(self) { return .status(tr("Invoice on hold"), .bad) }
         if isPartlyPaid, due >= now { return .status(tr("Partly paid"), .waiting) }
         if deal.stage == .paid, deal.account.held.minor == 0 {
             return .status(HTML(deal.stage.phrase), .waiting)

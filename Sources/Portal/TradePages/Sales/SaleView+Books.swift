@@ -21,10 +21,13 @@ extension SaleView {
         if books.held.minor > 0, !hasStep || !books.payable.isEmpty {
             parts.append(refundForm(isMain: false))
         }
-        if let invoice = deal.invoices.last(where: { !$0.isCredited }) {
+        if let invoice = deal.invoices.first(where: deal.isHeld)
+            ?? deal.invoices.last(where: { !$0.isCredited })
+        {
             parts.append(InvoiceView.creditForm(for: invoice, at: model.path, form))
         }
-        if deal.stage == .agreed, books.payable.isEmpty, model.draft == nil,
+        let isReplaceable: Bool = books.payable.allSatisfy { $0.isDeposit && deal.isHeld($0) }
+        if deal.stage == .agreed, isReplaceable, model.draft == nil,
             model.forward?.isSuspended != true, model.forward?.hasLostDevices != true
         {
             let deposit: ProcedureForm = prefilled(form(.invoice))

@@ -215,7 +215,8 @@ extension SaleView {
         let lead: HTML =
             isReported
             ? tr("The buyer reports that it has paid. Check your bank account, then deliver.")
-            : books.held.minor == 0 ? tr("Deliver when the money has arrived.") : .empty
+            : books.held.minor == 0
+                ? tr("When the money has arrived, record it below and deliver.") : .empty
         let deliver: HTML = form(.deliver).html(
             tr("Deliver the certificates"), isPrimary: isReported || books.payable.isEmpty)
         let cancel: HTML =
@@ -248,9 +249,11 @@ extension SaleView {
     var moneyStep: Step? {
         guard deal.sale?.status.isOpen != true, model.draft == nil else { return nil }
         if !deal.account.payable.isEmpty {
+            let report: HTML =
+                deal.isReportedPaid ? tr("The buyer reports that it has paid.") : .empty
             return Step(
                 title: tr("Record the payment"),
-                body: .paragraph(tr("Record it once your bank shows it."))
+                body: .paragraph(report, tr("Record it once your bank shows it."))
                     + receiptForm(isMain: true))
         }
         guard deal.payment(at: model.now) == .refundDue else { return nil }

@@ -50,7 +50,7 @@ extension SaleView {
         case .declined, .cancelled: Icon.cross.badge(Tone.neutral.html)
         case .invoiced, .askedForDeposit, .credited: Icon.document.badge(Tone.neutral.html)
         case .refunded: Icon.money.badge(Tone.neutral.html)
-        case .reportedPayment: Icon.clock.badge(Tone.waiting.html)
+        case .reportedPayment, .deliveringUnpaid: Icon.clock.badge(Tone.waiting.html)
         case .received: Icon.money.badge()
         case .delivered: Icon.check.badge()
         }

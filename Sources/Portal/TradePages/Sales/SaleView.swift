@@ -113,11 +113,11 @@ struct SaleView {
                 title: tr("On hold because of a suspension or a recall"), body: .empty, isOwn: false
             )
         case .delivered:
-            if let payment { return Step(title: tr("Pay the invoice"), body: payment + redemption) }
+            if let step = paymentStep(before: redemption) { return step }
             guard !model.redeemable.isEmpty else { return nil }
             return Step(title: tr("Redeem the certificates"), body: redemption)
         case .agreed:
-            if let payment { return Step(title: tr("Pay the invoice"), body: payment) }
+            if let step = paymentStep(before: .empty) { return step }
             return Step(
                 title: tr("Awaiting the next invoice"),
                 body: .paragraph(
@@ -141,6 +141,27 @@ struct SaleView {
         }
     }
 
+    /// The buyer's step while an invoice is open and no escrow is.
+    private func paymentStep(before rest: HTML) -> Step? {
+        guard let payment else { return nil }
+        if deal.isReportedPaid {
+            return Step(
+                title: tr("Awaiting the seller"),
+                body: .paragraph(tr("The seller is checking your payment.")) + rest, isOwn: false)
+        }
+        if deal.hasHeldInvoice { return holdStep(before: rest) }
+        return Step(
+            title: tr("Pay the invoice"),
+            body: payment + .row(form(.paid).html(tr("Mark as paid"))) + rest)
+    }
+
+    /// It has no bank details. A buyer who paid before the hold can still report that.
+    private func holdStep(before rest: HTML) -> Step {
+        let report: HTML =
+            deal.stage == .paid ? .empty : .row(form(.paid).html(tr("I have already paid")))
+        return Step(title: tr("Awaiting a new invoice"), body: report + rest, isOwn: false)
+    }
+
     private func escrowStep(_ cancel: HTML) -> Step {
         guard let payment, !deal.isReportedPaid else {
             let news: HTML =
@@ -152,6 +173,7 @@ struct SaleView {
             return Step(
                 title: tr("Awaiting the seller"), body: .paragraph(news) + cancel, isOwn: false)
         }
+        if deal.hasHeldInvoice { return holdStep(before: cancel) }
         let match: HTML =
             model.warnings.isEmpty && deal.terms != nil
             ? .done(tr("The certificates are held for you, and they match your request."))

@@ -79,6 +79,7 @@ struct SalesPage: VisitorPage {
             counted.merge(page.counted, uniquingKeysWith: +)
             end = page.next
         } while stage != nil && end != nil && deals.count < Self.pageSize
+        deals = try await client.holdingInvoices(of: deals)
         if let stage, !Self.unansweredStages.contains(stage) { counted = [:] }
         let parties: [AccountID] = deals.flatMap { [$0.buyer, $0.seller] }
         let names: AccountNames = try await client.names(of: parties + Array(counted.keys))

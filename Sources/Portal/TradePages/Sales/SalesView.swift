@@ -99,11 +99,11 @@ extension Deal {
     /// The stage and the state of the money. Until the delivery, the money is the stage.
     func badges(at now: Timestamp) -> HTML {
         guard let payment = payment(at: now) else { return badge }
-        if isReportedPaid { return badge }
+        if isReportedPaid, stage == .paid { return badge }
         let tone: Tone =
             switch payment {
             case .open, .partlyPaid, .refundDue: .waiting
-            case .overdue: .bad
+            case .overdue, .onHold: .bad
             case .paid, .advance: .good
             }
         let money: HTML = .status(HTML(payment.phrase), tone)

@@ -38,9 +38,11 @@ extension Business {
     func consequences(ofLeaving input: inout RequestReader) async throws -> Phrase? {
         guard input.text(.client) == nil else { return nil }
         let sponsor: V1.Account = try await client.get(.account(namedAccount(in: .to, &input)))
-        return Phrase(
+        let access = Phrase(
             "{name} can then suspend your devices. Your present sponsor loses its access.",
             ["name": PhraseValue.user(sponsor.name)])
+        let invoices = Phrase("Your open invoices go on hold until you send them again.")
+        return Phrase(sentences: [access, invoices])
     }
 
     private func namedAccount(in field: RequestField, _ input: inout RequestReader) async throws

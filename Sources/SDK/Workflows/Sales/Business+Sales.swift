@@ -12,7 +12,7 @@ extension Business {
         guard let deal = Deal(try await thread(number), at: now) else {
             throw UnreadableDocument(.unknown)
         }
-        return deal
+        return try await client.holdingInvoices(of: [deal])[0]
     }
 
     /// All of the account's purchases and sales, newest first.
@@ -23,7 +23,7 @@ extension Business {
             all += page.threads.compactMap { Deal($0, at: now) }
             cursor = page.next
         } while cursor != nil
-        return all
+        return try await client.holdingInvoices(of: all)
     }
 
     func deal(_ input: inout RequestReader, as party: KeyPath<Deal, AccountID>) async throws -> Deal
@@ -61,6 +61,7 @@ extension Business {
         message.note = input.words(.note, isRequired: type == .note)
         try input.invalid.check()
         if type.isDated { message.utcOffset = try await utcOffset() }
+        message.statesPayments = account == deal.seller
         message.sawPaid = deal.stage == .paid
         message.sawClosed = deal.sale?.closed != nil
         return try await upload(
@@ -261,7 +262,14 @@ extension Business {
     func settle(_ step: ProtoSaleStep, _ input: inout RequestReader) async throws -> Outcome {
         let number: LogIndex = try input.subject(.sale)
         let sales: [V1.Sale] = try await client.first(.threads([number]))?.sales ?? []
-        guard let sale = sales.first(where: { $0.entry == number }) ?? sales.first else {
+        let found: V1.Sale? = sales.first { $0.entry == number } ?? sales.first
+        if step == .paid, found?.status.isOpen != true,
+            let deal = try await readableDeal(number), deal.buyer == account,
+            deal.takesPaymentReport
+        {
+            return try await reportPayment(in: deal, &input)
+        }
+        guard let sale = found else {
             let deal: Deal = try await deal(number)
             guard step == .cancel, deal.isNegotiating else { throw deal.wrongStage }
             return try await endNegotiation(deal, &input)
@@ -273,13 +281,16 @@ extension Business {
                 throw ClientFailure.refused(obstacle)
             }
         }
+        if step == .deliver, sale.seller == account, sale.status == .unpaid {
+            try await keepInvoiceOpen(in: number)
+        }
         try await decide(
             .settleSale(.with { ($0.sale, $0.step) = (sale.entry.rawValue, step) }),
             explainingIn: [sale.buyer, sale.seller].contains(account) ? sale.request : nil, &input)
         let message: Phrase =
             switch step {
             case .paid: Phrase("Marked as paid. The seller delivers when the money has arrived.")
-            case .deliver: Phrase("The certificates are delivered.")
+            case .deliver: await deliveryResult(of: number)
             default: Phrase("The sale is cancelled. Arrange any refund directly.")
             }
         return Outcome(number: sale.entry, message: message)

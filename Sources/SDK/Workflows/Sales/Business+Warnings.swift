@@ -31,6 +31,7 @@ extension Business {
         async throws -> SaleWarnings
     {
         var warnings: SaleWarnings = try await certificateWarnings(about: deal)
+        warnings.sentences += holdWarnings(about: deal)
         guard let terms = deal.terms else { return warnings }
         let owed: UInt64 =
             deal.sale.map { $0.kilowattHours * WattHours.perDREC }
@@ -52,6 +53,21 @@ extension Business {
             warnings.sentences += try await paymentWarnings(invoice, seller)
         }
         return warnings
+    }
+
+    private func holdWarnings(about deal: Deal) -> [Phrase] {
+        deal.account.payable.filter(deal.isHeld).map { invoice in
+            let cause = Phrase(
+                "Invoice {number} may name the bank of the seller’s former sponsor or delegate.",
+                ["number": PhraseValue.user(invoice.number)])
+            let advice: Phrase =
+                account == deal.buyer
+                ? Phrase("Do not pay it. The seller has to send a new one.")
+                : invoice.isDeposit
+                    ? Phrase("Ask for the deposit again, with your own bank details.")
+                    : Phrase("Credit it, and send a new one with your own bank details.")
+            return Phrase(sentences: [cause, advice])
+        }
     }
 
     static var lostDevices: Phrase {

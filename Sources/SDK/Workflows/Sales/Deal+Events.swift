@@ -61,6 +61,7 @@ extension Deal {
         guard document.status == .found else { return .unknown }
         if document.header.kind == .request { return isAgreement(document) ? .agreed : .requested }
         if document.type == .note { return .wrote }
+        if document.type == .paid, document.header.author == buyer { return .reportedPayment }
         guard document.header.author == seller else { return .unknown }
         let number: LogIndex = document.header.number
         let entry: BookEntry? = account.entries.first { $0.document?.header.number == number }
@@ -78,7 +79,8 @@ extension Deal {
             case .credit:
                 invoices.flatMap(\.creditNotes).first { $0.document.header.number == number }
                     .map { .credited($0.total) }
-            case .note, nil: nil
+            case .unpaidDelivery: .deliveringUnpaid
+            case .note, .paid, nil: nil
             }
         return kind ?? .unknown
     }

@@ -13,6 +13,8 @@ extension Deal {
         /// The seller holds money for future energy.
         case advance
         case refundDue
+        /// An open invoice may name the bank of a former sponsor or delegate.
+        case onHold
 
         package var phrase: Phrase {
             switch self {
@@ -22,12 +24,14 @@ extension Deal {
             case .paid: Phrase("Paid")
             case .advance: Phrase("Paid in advance")
             case .refundDue: Phrase("Refund due")
+            case .onHold: Phrase("Invoice on hold")
             }
         }
     }
 
     /// Nil if no money is asked for or held.
     package func payment(at now: Timestamp) -> Payment? {
+        if hasHeldInvoice { return .onHold }
         let open: [Invoice] = account.payable
         if open.contains(where: { $0.due < now }) { return .overdue }
         if !open.isEmpty { return open.contains(where: \.isPartlyPaid) ? .partlyPaid : .open }
@@ -39,7 +43,28 @@ extension Deal {
     var isUnsettled: Bool { validInvoices.isEmpty || !account.payable.isEmpty }
 
     /// Whether only the buyer's word says that the money is on its way.
-    package var isReportedPaid: Bool { stage == .paid && account.held.minor == 0 }
+    package var isReportedPaid: Bool {
+        if stage == .paid { return account.held.minor == 0 }
+        let report: OpenedDocument? = thread.documents.last {
+            $0.header.author == buyer && $0.type == .paid
+        }
+        guard let report, !account.payable.isEmpty else { return false }
+        let requests: [OpenedDocument] = account.deposits.map(\.document)
+        return (account.entries.compactMap(\.document) + requests).allSatisfy {
+            $0.header.number < report.header.number
+        }
+    }
+
+    /// Whether the buyer reports a payment by a message, since no escrow is open.
+    package var takesPaymentReport: Bool {
+        (stage == .delivered || stage == .agreed) && !account.payable.isEmpty
+    }
+
+    package var hasHeldInvoice: Bool { !heldInvoices.isEmpty }
+
+    package func isHeld(_ invoice: Invoice) -> Bool {
+        heldInvoices.contains(invoice.document.header.number)
+    }
 
     private var isAwaitingInvoice: Bool {
         stage == .agreed || stage != .cancelled && validInvoices.isEmpty
@@ -48,6 +73,7 @@ extension Deal {
     /// The open amount and the next deadline, as a sentence.
     package var outlook: Phrase? {
         if isNegotiating { return Phrase("An answer is due by {day}.", ["day": answerBy]) }
+        if hasHeldInvoice { return Phrase("Payment is on hold until the seller invoices again.") }
         if let due = account.payable.map(\.due).min() {
             let amount: Int128 = account.payable.filter { $0.due == due }.reduce(0) {
                 $0 + $1.balance.minor
@@ -69,6 +95,9 @@ extension Deal {
             return Phrase(
                 "You have received {amount}. You can cancel only after a refund.",
                 ["amount": account.held])
+        }
+        if hasHeldInvoice {
+            return Phrase("The buyer cannot pay an invoice that is on hold. Send a new one first.")
         }
         // A corrected invoice can give the buyer more time than the escrow does.
         guard let due = account.payable.map(\.due).max(), due >= now, due > sale.sellerBoundUntil

@@ -13,9 +13,13 @@ package enum MessageType: String, Sendable {
     /// Money that differs from the rest of one invoice, which a receipt would stand for.
     case payment
     case refund
+    /// The buyer's report of a payment, if no escrow is open to take it.
+    case paid
+    /// The seller delivers without a payment, although an earlier release wrote its invoice.
+    case unpaidDelivery
 
     /// Whether the seller's books depend on its local day.
-    var isDated: Bool { ![.note, .counter, .declined].contains(self) }
+    var isDated: Bool { ![.note, .counter, .declined, .paid].contains(self) }
 }
 
 extension OpenedDocument {
@@ -63,6 +67,9 @@ package struct Deal: Described {
     package let answer: OpenedDocument?
     /// Only the seller's messages count in it.
     package let account: SaleAccount
+    /// The documents of the open invoices that the buyer must not pay, since their bank account
+    /// may not be the seller's. ``Client/NodeClient/holdingInvoices(of:)`` sets them.
+    var heldInvoices: Set<LogIndex> = []
 
     /// Nil for a thread of another kind.
     package init?(_ thread: DocumentThread, at now: Timestamp) {

@@ -21,9 +21,12 @@ package struct SaleAccount: Sendable {
     /// The buyer's money that no invoice has taken.
     private var unassigned: Int128 = 0
     private var netReceived: Int128 = 0
-    /// Once the seller records payments itself, a delivery no longer stands for one.
+    /// Once the seller records payments itself, a delivery no longer confirms the buyer's report.
     private var recordsPayments: Bool = false
-    /// A delivery before the first invoice pays that invoice.
+    /// False while all messages are from release 0.12.0 or earlier, whose deliveries booked the
+    /// invoice as paid. Those books must stay as they were.
+    private(set) var statesPayments: Bool = false
+    /// In those releases, a delivery before the first invoice paid that invoice.
     private var paysNextInvoice: Bool = false
     /// The balance that the buyer reported as paid, if the seller has sent anything since.
     private var reportedPayment: Int128?
@@ -96,8 +99,9 @@ package struct SaleAccount: Sendable {
 
     private mutating func apply(_ document: OpenedDocument) {
         utcOffset = document.sale.utcOffset ?? utcOffset
-        if reportedPayment == nil, document.sale.sawPaid, balance.minor > 0 {
-            reportedPayment = balance.minor
+        statesPayments = statesPayments || document.sale.statesPayments
+        if reportedPayment == nil, document.sale.sawPaid, statesPayments || balance.minor > 0 {
+            reportedPayment = statesPayments ? requestedPayment : balance.minor
         }
         let index: Int? = invoices.firstIndex { $0.document.header.number == document.refers }
         switch document.type {
@@ -129,7 +133,7 @@ package struct SaleAccount: Sendable {
                 kind: .invoice, day: new.document.day, total: new.total, shares: shares,
                 document: new.document, invoice: new.number))
         assign()
-        if paysNextInvoice {
+        if paysNextInvoice, !statesPayments {
             paysNextInvoice = false
             book(.payment, balance.minor, on: new.document.day, about: new)
         }
@@ -203,15 +207,25 @@ package struct SaleAccount: Sendable {
             }
             return
         }
-        guard !recordsPayments else { return }
+        guard !recordsPayments, sale.paid != nil || !statesPayments else { return }
         guard let last = invoices.last else {
             paysNextInvoice = true
             return
         }
-        // The buyer has paid an invoice even if that is being replaced.
-        let open: Int128 = last.isCancelled ? last.total.minor - held.minor : balance.minor
-        let amount: Int128 = reportedPayment ?? open
+        let amount: Int128 = reportedPayment ?? requestedPayment
         if amount > 0 { book(.payment, amount, on: day, about: last) }
+    }
+
+    /// The amount that a buyer means by "paid", even if its invoice is being replaced.
+    private var requestedPayment: Int128 {
+        guard let last = invoices.last else { return 0 }
+        return last.isCancelled ? last.total.minor - held.minor : balance.minor
+    }
+
+    /// The amount that stays open if the sale is delivered now.
+    func receivable(afterDeliveryOf sale: V1.Sale) -> Money {
+        guard !recordsPayments, sale.paid != nil else { return receivable }
+        return Money(max(0, receivable.minor - (reportedPayment ?? requestedPayment)), currency)
     }
 
     // MARK: Money

@@ -132,6 +132,13 @@ package struct SaleDocument: Equatable, Sendable {
         set { fields["binds"] = newValue ? "yes" : nil }
     }
 
+    /// Whether its author books only stated payments. Up to release 0.12.0, a seller's delivery
+    /// stated that the invoice was paid.
+    var statesPayments: Bool {
+        get { fields["payments"] == "stated" }
+        set { fields["payments"] = newValue ? "stated" : nil }
+    }
+
     /// The D-RECs of each line. Empty for a single line of a sale whose escrow names them.
     package var serials: [[DRECRange]] {
         get {

@@ -15,6 +15,7 @@ package struct SaleEvent: Sendable {
         case refunded(Money)
         case escrowed(UInt64)
         case reportedPayment
+        case deliveringUnpaid
         case delivered(UInt64)
         case cancelled
         /// Its document cannot be read, or is not valid.
@@ -57,6 +58,7 @@ package struct SaleEvent: Sendable {
         case .escrowed(let amount):
             Phrase("{name} set {amount} kWh aside", ["name": name, "amount": amount])
         case .reportedPayment: Phrase("{name} says it has paid", ["name": name])
+        case .deliveringUnpaid: Phrase("{name} delivers before it is paid", ["name": name])
         case .delivered(let amount):
             Phrase("Certificates for {amount} kWh were delivered", ["amount": amount])
         case .cancelled: Phrase("The sale was cancelled")
@@ -80,6 +82,7 @@ package struct SaleEvent: Sendable {
         case .refunded(let amount): Phrase("You refunded {amount}", ["amount": amount])
         case .escrowed(let amount): Phrase("You set {amount} kWh aside", ["amount": amount])
         case .reportedPayment: Phrase("You reported your payment")
+        case .deliveringUnpaid: Phrase("You deliver before you are paid")
         case .unknown: Phrase("You sent a document")
         case .delivered, .cancelled: nil
         }
