@@ -49,7 +49,6 @@ package struct ClaimForm {
                         ["limit": StoredClaim.limit]))
             }
             claim = new
-            claim.record.copy = (try? service.find(new.id, of: account))?.claim.record.copy
         }
         try service.context.shares.check(
             stored: StoredClaim.bytes(of: account, in: service.folder)
@@ -69,12 +68,9 @@ package struct ClaimForm {
         }
         try claim.save()
         if claim.record.step == .plan { unlink(claim.folder.prefix + ClaimPlan.fileName) }
-        if uploads["consumption"] != nil {
-            unlink(claim.folder.prefix + ClaimFolder.addedToName)
-            if claim.record.addsSites == true, let bytes = try claim.folder.bytes(ReportFiles.claim)
-            {
-                try claim.folder.write(bytes, as: ClaimFolder.addedToName)
-            }
+        // The earlier upload would bring a removed site back.
+        if claim.record.step == .plan, claim.record.removedSites?.isEmpty == false {
+            unlink(claim.uploadPath)
         }
         for (name, files) in uploads where name != "policyFile" {
             for (index, bytes) in files.enumerated() {
@@ -145,13 +141,15 @@ package struct ClaimForm {
         if values.filled("country") != nil {
             claim.record.country = values.country("country", &problems)?.code.description
         }
-        if let answer = values.filled("add"), !["yes", "no"].contains(answer) {
-            problems["add"] = Phrase("Choose one of the options.").localized
+        for name in ["add", "redeemAgain"] where !["yes", "no", ""].contains(values[name]) {
+            problems[name] = Phrase("Choose one of the options.").localized
         }
         guard problems.isEmpty else { throw Invalid(problems: problems) }
         if uploads["consumption"] != nil || values.filled("add") != nil {
             claim.record.addsSites = values["add"] == "yes"
         }
+        claim.record.removedSites = values.all("removeSite").filter { !$0.isEmpty }
+        if let answer = values.filled("redeemAgain") { claim.record.redeemsAgain = answer == "yes" }
         // A column that was chosen for another file would switch off the checks of this one.
         if uploads["consumption"] != nil || values.filled(ReadChoices.completeName) != nil {
             claim.record.choices = ReadChoices()

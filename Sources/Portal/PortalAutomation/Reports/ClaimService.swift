@@ -120,13 +120,6 @@ package final class ClaimService: Routine {
                 error as? ImportProblem
                 ?? (error as? ClientFailure).map { ImportProblem($0.reason) }
         }
-        // Also after a failure, since a part may have been redeemed.
-        if let key = task.seed.flatMap({ SigningKey(seed: $0) }),
-            (try? claim.files(ClaimFolder.keptPrefix))?.isEmpty == false,
-            let commitment = await copy(claim, key: key, isFromToken: task.isFromToken)
-        {
-            claim.record.copy = commitment
-        }
         // If this fails, the step shows as interrupted and can be repeated.
         try? claim.save()
     }

@@ -32,29 +32,38 @@ package struct ClaimTask: ChildTask {
         let record: StoredClaim.Record = claim.record
         var steps: ClaimSteps = ClaimSteps(folder, claim.account, client)
         steps.standardFactors = try factors.map { try FactorTable(TableFile(path: $0)) }
-        steps.draftName = ClaimFolder.addedToName
         try takeUploads()
         guard record.step != .plan else {
-            let notes: [Phrase] = try await steps.define(
-                record.request, consumption(),
-                zone: record.choices.timeZone == nil ? nil : record.choices.options().timeZone,
-                adding: record.addsSites == true, secret: secret)
+            let notes: [Phrase] = try await steps.define(record.request, change(), secret: secret)
             _ = try await steps.plan(contributing: record.contribute, notes: notes)
             return
         }
+        var warning: Phrase?
         if let key = seed.flatMap({ SigningKey(seed: $0) }) {
-            try await steps.redeem(
+            warning = try await steps.redeem(
                 folder.plan(),
                 by: Signer(client: client, account: claim.account, keys: [key], path: ""),
                 channel: isFromToken ? .api : .web)
         }
         _ = try await steps.report(to: folder.prefix + ClaimOperation.archive)
+        if let warning { try folder.add(reportWarning: warning) }
+    }
+
+    private func change() throws -> ClaimChange {
+        var change: ClaimChange = .init()
+        if claim.hasUpload {
+            change.upload = try .init(consumption(), at: claim.uploadPath, claim.record.choices)
+        }
+        change.isAnotherSite = claim.record.addsSites == true
+        change.removedSites = claim.record.removedSites ?? []
+        change.redeemsAgain = claim.record.redeemsAgain == true
+        return change
     }
 
     private func consumption() throws -> ConsumptionFile {
         var options: ReadOptions = try claim.record.choices.options()
         options.year = claim.record.request.year
-        let table: TableFile = try .init(path: claim.folder.prefix + "consumption-0")
+        let table: TableFile = try .init(path: claim.uploadPath)
         do {
             return try ConsumptionFile(
                 table, options, country: claim.record.country.flatMap { CountryCode($0) })

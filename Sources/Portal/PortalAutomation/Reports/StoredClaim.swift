@@ -15,17 +15,18 @@ package struct StoredClaim: Codable, Sendable {
         package var choices: ReadChoices = ReadChoices()
         package var country: String?
         package var contribute: UInt64 = 0
-        /// Whether the upload adds to the claim's sites; nil in records of version 0.10.0.
+        /// Whether an upload that names no site is for another one.
         package var addsSites: Bool?
+        package var removedSites: [String]?
+        /// Whether the user has confirmed it beside another claim for the same time.
+        package var redeemsAgain: Bool?
         package var step: ClaimOperation = .plan
         package var isDone: Bool = false
         package var problem: ImportProblem?
-        /// The commitment of its latest copy among the documents, in hexadecimal.
-        package var copy: String?
     }
 
     package static let limit: Int = 100
-    static let recordName: String = "record.json"
+    private static let recordName: String = "record.json"
 
     let account: AccountID
     package let id: String
@@ -35,14 +36,16 @@ package struct StoredClaim: Codable, Sendable {
     private var name: String { "claim-\(account)-\(id)." }
     package var folder: ClaimFolder { ClaimFolder(prefix: "\(directory)/\(name)") }
     package var path: PortalURL { .report(id) }
+    /// The latest consumption file. The claim has the sites of all earlier ones.
+    package var uploadPath: String { folder.prefix + "consumption-0" }
+    package var hasUpload: Bool { FileManager.default.fileExists(atPath: uploadPath) }
     package var hasReport: Bool {
         FileManager.default.fileExists(atPath: folder.prefix + ReportFiles.report)
     }
 
     /// A second upload for the same beneficiary and period gets this id too, and restates it.
     package init(_ request: ClaimRequest, of account: AccountID, in directory: String) {
-        id = String(
-            Digest.sha256(Array("\(request.period) \(request.beneficiary)".utf8)).hex.prefix(16))
+        id = request.subjectID
         self.account = account
         self.directory = directory
         record = Record(request: request)
@@ -73,14 +76,6 @@ package struct StoredClaim: Codable, Sendable {
         try FileManager.default.contentsOfDirectory(atPath: directory).filter {
             $0.hasPrefix(name + prefix)
         }.sorted().map { "\(directory)/\($0)" }
-    }
-
-    /// The files from which another portal can continue the claim, by their own names.
-    func essentialFiles() throws -> [String: [UInt8]] {
-        let names: [String] =
-            [Self.recordName, ReportFiles.claim, "consumption-0"]
-            + (try files(ClaimFolder.keptPrefix)).map { String($0.dropFirst(folder.prefix.count)) }
-        return try names.reduce(into: [:]) { $0[$1] = try folder.bytes($1) }
     }
 
     /// The bytes of all files of an account's claims.

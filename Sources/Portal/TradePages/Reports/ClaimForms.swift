@@ -22,11 +22,18 @@ struct ClaimForms {
             hidden(step) + (plan.map { .hidden("fingerprint", $0.fingerprint) } ?? .empty))
     }
 
-    /// Plans again, with the file's sites beside the earlier ones.
-    var addition: HTML {
-        .form(
-            claim.path, tr("Keep those sites, and add this file"), isPrimary: true,
-            hidden(.plan) + .hidden("add", "yes"))
+    /// Empty unless the claim has several sites.
+    func removal(from report: ClaimReport) -> HTML {
+        let names: [String] = report.markets.flatMap(\.sites).map(\.name)
+        guard names.count > 1 else { return .empty }
+        var site: HTML.FormField = .init(
+            "removeSite", tr("Site"), .choice(names.map { ($0, $0) }))
+        site.hasUserChoices = true
+        return .folded(
+            tr("Remove a site"),
+            .form(
+                claim.path, tr("Plan without this site"), isPrimary: false,
+                hidden(.plan) + .fields([site])))
     }
 
     private func hidden(_ step: ClaimOperation) -> HTML {
@@ -40,14 +47,20 @@ struct ClaimForms {
     /// Says how the uploaded file is read, starting with the questions that it raised.
     func reading(_ answers: [ReadAnswer]) -> HTML {
         var fields: ReadingFields = ReadingFields(
-            choices: claim.record.choices, labels: [.column: Phrase("Column of consumption")],
-            hints: [.timeZone: .code("Africa/Nairobi"), .only: .code("Flow=Import")])
+            choices: claim.record.choices,
+            labels: [
+                .column: Phrase("Column of consumption"), .device: Phrase("Name of the site"),
+            ],
+            hints: [
+                .timeZone: .code("Africa/Nairobi"), .only: .code("Flow=Import"),
+                .device: tr("Only if the file has no such column."),
+            ])
         fields.units += ConvertedUnit.allCases.map(\.rawValue)
         let asked: [ReadAnswer] = ReadChoice.allCases.compactMap { choice in
             answers.first { $0.choice == choice }
         }
         let others: [HTML] = ReadChoice.allCases.filter {
-            $0 != .device && !asked.map(\.choice).contains($0)
+            !asked.map(\.choice).contains($0)
         }.map(fields.field)
         let parts: [HTML] = [
             hidden(.plan), .hidden(ReadChoices.completeName, "yes"),
@@ -64,7 +77,7 @@ struct ClaimForms {
         let held: HTML? = outside.map {
             tr("You hold {amount} kWh outside the policy.", ["amount": $0])
         }
-        let fields: [HTML.FormField] = [
+        var fields: [HTML.FormField] = [
             .consumption(isRequired: false), .policy(claim.record.request.policy),
             .minimumGrade(claim.record.request.policy.minGrade?.grade), .factors,
             .init(
@@ -74,6 +87,9 @@ struct ClaimForms {
                     tr("A contribution counts for impact, but not towards your consumption."),
                 ])),
         ]
+        if claim.record.problem != nil, claim.record.redeemsAgain != true {
+            fields.append(.redeemAgain)
+        }
         let state: FormState = sent(.plan, with: "contribute")
         let plan: HTML = .form(
             claim.path, tr("Plan again"), files: true, isPrimary: false,
@@ -106,6 +122,12 @@ extension HTML.FormField {
         Self(
             "consumption", tr("Consumption"), .files(accept: tables),
             hint: tr("One CSV file or workbook, up to 20 MB."), isRequired: isRequired)
+    }
+
+    static var redeemAgain: Self {
+        Self(
+            "redeemAgain", tr("Redeem again, although another claim covers this time"), .check,
+            isRequired: false)
     }
 
     static var factors: Self {

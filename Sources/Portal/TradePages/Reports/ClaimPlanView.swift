@@ -54,9 +54,8 @@ struct ClaimPlanView {
                 tr("This step was interrupted. You can continue it: nothing is redeemed twice."),
                 .waiting)
         if step == .plan, let problem {
-            return notice
-                + .card(tr("How should it be read?"), forms.reading(problem.answers))
-                + .firstRows(problem.firstRows)
+            let reading: HTML = .card(tr("How should it be read?"), forms.reading(problem.answers))
+            return notice + (claim.hasUpload ? reading : .empty) + .firstRows(problem.firstRows)
                 + forms.changes(isOpen: true)
         }
         let again: HTML =
@@ -74,20 +73,14 @@ struct ClaimPlanView {
             tr("How should it be read?"), isOpen: forms.form.problems["country"] != nil,
             forms.reading([]))
         let parts: [HTML] = [
-            sitesQuestion(plan), figures.headline, decision(plan), figures.byMarket,
+            figures.headline, decision(plan), figures.byMarket,
             "\(zip(plan.markets, plan.forecast.markets).map { gap($0, $1, plan) })",
             figures.emissions, figures.gaps, .note(.sentences(plan.notes.map { HTML($0) })),
-            forms.changes(outside: plan.outsidePolicy, more: reading),
+            forms.changes(
+                outside: plan.outsidePolicy,
+                more: (claim.hasUpload ? reading : .empty) + forms.removal(from: plan.forecast)),
         ]
         return "\(parts)"
-    }
-
-    private func sitesQuestion(_ plan: ClaimPlan) -> HTML {
-        guard let warning = plan.lostSites else { return .empty }
-        return .card(
-            tr("Add to the report, or replace it?"),
-            .paragraph(HTML(warning), tr("If that is intended, continue below."))
-                + .row(forms.addition))
     }
 
     private static var otherUses: HTML {

@@ -57,7 +57,7 @@ struct ClaimReportView {
             actions: isOutdated ? forms.button(.plan, tr("Renew the report")) : files,
             hasProblems: forms.form.hasProblems,
             body: "\(forms.form.notice)<div class=\"report\">\(parts)</div>"
-                + forms.changes(more: forms.renewal))
+                + forms.changes(more: forms.removal(from: report) + forms.renewal))
     }
 
     private var summary: HTML {

@@ -70,7 +70,7 @@ struct ClaimsView {
                     To restate one that was made elsewhere: its auditor’s pack, or the \
                     claim.json in it.
                     """
-                ), isRequired: false),
+                ), isRequired: false), .redeemAgain,
         ]
         return .card(
             tr("New report"),
@@ -87,8 +87,7 @@ struct ClaimsView {
                             tr(
                                 """
                                 A file for the same beneficiary and period as an existing report \
-                                restates it. If the file lacks some of its sites, you are asked \
-                                whether to keep them.
+                                restates it. The report keeps its other sites.
                                 """
                             ))) + form.html(main)
                     + form.folded(tr("Other period, policy or country"), more)))

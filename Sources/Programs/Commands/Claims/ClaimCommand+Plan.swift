@@ -3,6 +3,7 @@ import Claims
 import Client
 import Foundation
 import Intake
+import Ledger
 import LedgerSchema
 import Localization
 import Primitives
@@ -16,8 +17,9 @@ extension ClaimCommand {
             abstract: "Choose the D-RECs that best match a consumption file. It signs nothing.",
             discussion: """
                 The file has the columns site, country, start, end and kWh, by hours, months or \
-                years. Keep the directory: the redemptions are bound to the claim in it. Planning \
-                into it again covers what is still open, and restates a changed file.
+                years. Planning into the directory again covers what is still open. A file \
+                corrects the sites that it names, and the claim keeps its others. Without a \
+                file, the consumption stays as it is.
 
                 The options for reading the file are those for meter readings. Here --device \
                 names a site, and hours without an offset need --time-zone.
@@ -25,7 +27,7 @@ extension ClaimCommand {
                 Example: drec claim plan use.csv --beneficiary "Acme Ltd" --year 2026 \
                 --policy hourly --account A3 --out acme-2026
                 """)
-        @Argument(help: "The consumption: CSV, a workbook or Green Button XML.") var file: String
+        @Argument(help: "The consumption: CSV, a workbook or Green Button XML.") var file: String?
         @Option(help: "The organisation that claims the energy.") var beneficiary: String
         @OptionGroup var period: ClaimedPeriod
         @Option(
@@ -37,14 +39,20 @@ extension ClaimCommand {
             String?
         @Option(help: "The report (ZIP) or claim.json of an earlier claim that this one replaces.")
         var restates: String?
-        @Flag(help: "Add the file's sites to the claim, and keep its other sites.")
-        var add: Bool = false
+        @Flag(help: "Take a file that names no site as another site.") var add: Bool = false
+        @Option(help: "A site to remove from the claim; may be repeated.") var removeSite:
+            [String] = []
+        @Flag(help: "Plan although another claim has redemptions for this beneficiary and time.")
+        var redeemAgain: Bool = false
         @Option(help: "The account that holds the D-RECs, or environment DREC_ACCOUNT.")
         var account: AccountID?
+        @Option(help: "A key that fetches the account's stored claim, or environment DREC_KEY.")
+        var key: String?
         @Option(help: "The directory for the claim and its plan.") var out: String
         @Option(help: "The country of a file without that column.") var country: String?
         @OptionGroup var reading: ReadFileOptions
         @OptionGroup var node: NodeOptions
+        @OptionGroup var port: MemberPortOption
 
         func run() async throws {
             guard
@@ -63,29 +71,69 @@ extension ClaimCommand {
             else {
                 throw ValidationError("--contribute: an amount, such as 500kWh")
             }
-            var chosen: ClaimPolicy = try chosenPolicy()
-            if let minGrade {
-                chosen.minGrade = ClaimGrade(try Choice.named(minGrade, "--min-grade"))
-            }
-            let request: ClaimRequest = try ClaimRequest(
-                beneficiary: beneficiary, period: period.moments(), policy: chosen,
+            var request: ClaimRequest = try ClaimRequest(
+                beneficiary: beneficiary, period: period.moments(), policy: chosenPolicy(),
                 at: node.client.clock.now)
-            let consumption: ConsumptionFile = try consumption(of: request.year)
+            let change: ClaimChange = try change(in: request.year)
             let tables: [FactorTable] = try FactorTable.load(factors)
             try NewFile.makePrivateDirectory(out)
             let folder: ClaimFolder = ClaimFolder(directory: out)
             if let restates { try folder.adopt(claimsAt: restates, for: request) }
+            try await fetchStoredClaim(request, of: account, into: folder)
+            // The directory may have a policy only now.
+            request.policy = try chosenPolicy()
             let steps: ClaimSteps = ClaimSteps(folder, account, node.client)
-            let zone: Zone? =
-                try reading.choices().timeZone == nil ? nil : reading.options().timeZone
-            let notes: [Phrase] = try await steps.define(
-                request, consumption, zone: zone, adding: add, secret: KeyFile.random().seed)
+            let notes: [Phrase]
+            do {
+                notes = try await steps.define(request, change, secret: KeyFile.random().seed)
+            } catch let problem as ImportProblem {
+                throw ClientFailure.refused("nothing was planned: \(problem.terminalText)")
+            }
             try folder.add(factors: tables)
             let plan: ClaimPlan = try await steps.plan(contributing: amount, notes: notes)
             node.answer(CanonicalJSON(plan), or: plan.text(in: out))
         }
 
+        /// Planning needs no key, so one from the environment may well be another account's.
+        private func fetchStoredClaim(
+            _ request: ClaimRequest, of account: AccountID, into folder: ClaimFolder
+        ) async throws {
+            let path: String = key ?? ProcessInfo.processInfo.environment["DREC_KEY"] ?? ""
+            let client: NodeClient = Output.client(
+                publicURL: node.publicURL, memberURL: port.memberURL)
+            guard !path.isEmpty,
+                try await client.first(.documents(author: account, kind: .claim)) != nil
+            else { return }
+            do {
+                let keys: [any AccountKey] = [try AccountKeys.load(path, option: "--key")]
+                let signer: Signer = .init(client: client, account: account, keys: keys, path: "")
+                try await folder.fetchCopies(
+                    of: request, from: Business(signer, channel: .cli) { $0 })
+            } catch  where key == nil {
+                Output.note("warning: the stored claims cannot be fetched: \(error)")
+            }
+        }
+
+        private func change(in year: Int?) throws -> ClaimChange {
+            var change: ClaimChange = .init()
+            change.upload = try file.map {
+                try .init(consumption(at: $0, of: year), at: $0, reading.choices())
+            }
+            change.isAnotherSite = add
+            change.removedSites = removeSite
+            change.redeemsAgain = redeemAgain
+            return change
+        }
+
         private func chosenPolicy() throws -> ClaimPolicy {
+            var chosen: ClaimPolicy = try namedPolicy()
+            if let minGrade {
+                chosen.minGrade = ClaimGrade(try Choice.named(minGrade, "--min-grade"))
+            }
+            return chosen
+        }
+
+        private func namedPolicy() throws -> ClaimPolicy {
             guard let policy else {
                 return (try? ClaimFolder(directory: out).claim())?.claim.policy
                     ?? ClaimPolicy.builtIn[0]
@@ -99,7 +147,7 @@ extension ClaimCommand {
             return try ClaimPolicy(file: KeyFile.readFile(policy))
         }
 
-        private func consumption(of year: Int?) throws -> ConsumptionFile {
+        private func consumption(at file: String, of year: Int?) throws -> ConsumptionFile {
             let table: TableFile = try TableFile(path: file, sheet: reading.sheet)
             do {
                 var options: ReadOptions = try reading.options()

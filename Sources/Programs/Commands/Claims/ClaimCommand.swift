@@ -20,7 +20,8 @@ struct ClaimCommand: ParsableCommand {
             discussion: """
                 After an interruption, run it again: nothing is redeemed twice. It signs nothing \
                 if the account's holdings have changed since planning. It also \
-                records a restatement, and binds earlier redemptions to the claim.
+                records a restatement, binds earlier redemptions to the claim, and stores the \
+                claim as a private document.
 
                 Example: drec claim redeem acme-2026 --key buyer.key
                 """)
@@ -47,11 +48,13 @@ struct ClaimCommand: ParsableCommand {
                 let done: String =
                     open < plan.kilowattHours ? " Only \(open) kWh of them are left." : ""
                 try question.ask("\(plan.question)\(done)", mustBeAnswered: false)
-                try await steps.redeem(plan, by: signer, channel: .cli) { entry, left in
-                    entries.append(.unsigned(entry.rawValue))
-                    Output.note("entry \(entry) is final; \(left) to go")
-                }
             }
+            let warning: Phrase? = try await steps.redeem(plan, by: signer, channel: .cli) {
+                entry, left in
+                entries.append(.unsigned(entry.rawValue))
+                Output.note("entry \(entry) is final; \(left) to go")
+            }
+            if let warning { Output.note("warning: \(warning) Run this command again later.") }
             signing.node.answer(
                 [
                     "claim": .string(plan.forecast.claim), "kilowattHours": .unsigned(open),

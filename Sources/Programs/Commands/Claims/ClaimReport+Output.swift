@@ -57,7 +57,6 @@ extension ClaimPlan {
             lines += self.lines(market, figures) + [""]
         }
         lines += warnings.map { "warning: \($0)" }
-        if lostSites != nil { lines.append("To keep those sites, plan again with --add.") }
         if outsidePolicy > 0, contribute == 0 {
             lines.append(
                 """

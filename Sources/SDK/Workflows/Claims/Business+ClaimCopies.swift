@@ -1,3 +1,4 @@
+package import Claims
 import Client
 import Foundation
 import Ledger
@@ -5,11 +6,25 @@ import LedgerSchema
 package import Primitives
 import Wire
 
-/// A copy of a claim's files as a private document, which outlasts the member that has the files.
+/// A copy of a claim's files as a private document, which outlasts their directory or portal.
 package struct ClaimCopy: Sendable {
+    /// The redeemed claims of one beneficiary and period.
+    package struct Contents: Sendable {
+        package let latest: ClaimFile
+        let claims: [ClaimFile]
+        let factors: [UInt8]?
+        let commitment: Digest
+    }
+
+    /// See ``ClaimRequest/subjectID``.
     package let id: String
     package let commitment: Digest
     fileprivate let document: OpenedDocument
+
+    var fileNames: Set<String> {
+        let ends: [String] = document.fields.filter { $0.key.hasPrefix("end.") }.map(\.value)
+        return Set(ends.map { String($0.drop { $0 != ";" }.dropFirst()) })
+    }
 }
 
 extension Business {
@@ -29,10 +44,12 @@ extension Business {
         }
     }
 
-    /// Stores a claim's files, in place of its earlier copy.
+    /// Stores a claim's files, in place of an earlier copy.
     ///
     /// - Returns: the commitment.
-    package func copyClaim(_ id: String, files: [String: [UInt8]]) async throws -> Digest? {
+    func copyClaim(_ id: String, files: [String: [UInt8]], replacing old: ClaimCopy?) async throws
+        -> Digest?
+    {
         // A document has few attachments of limited size, so the files are joined and cut anew.
         var fields: [String: String] = ["claim": id]
         var joined: [UInt8] = []
@@ -44,15 +61,27 @@ extension Business {
         let pieces: [DocumentFile] = stride(from: 0, to: joined.count, by: size).map {
             DocumentFile(name: "claim-\($0 / size)", bytes: Array(joined[$0...].prefix(size)))
         }
-        let old: LogIndex? = try await claimCopies().first { $0.id == id }?.document.header.number
-        let action: AnyAction = try await upload(.claim, fields, files: pieces, replacing: old)
+        let action: AnyAction = try await upload(
+            .claim, fields, files: pieces, replacing: old?.document.header.number)
         try await submit(action)
         guard case .commitDocument(let commit) = action else { return nil }
         return Digest(bytes: commit.commitment)
     }
 
+    /// Nil if the copy's files cannot be fetched now, or hold no claim with its id.
+    package func contents(of copy: ClaimCopy) async -> ClaimCopy.Contents? {
+        guard let files = try? await files(of: copy) else { return nil }
+        let claims: [ClaimFile] = files.filter { $0.key.hasPrefix(ClaimFolder.keptPrefix) }
+            .compactMap { try? ClaimFile(parsing: $0.value) }
+            .filter { ClaimRequest($0.claim).subjectID == copy.id }.sorted { $0.id < $1.id }
+        guard let latest = claims.unreplaced.first else { return nil }
+        return ClaimCopy.Contents(
+            latest: latest, claims: claims, factors: files[ClaimFolder.factorsName],
+            commitment: copy.commitment)
+    }
+
     /// The files of a copy by their names. Any trading key may have written it.
-    package func files(of copy: ClaimCopy) async throws -> [String: [UInt8]] {
+    private func files(of copy: ClaimCopy) async throws -> [String: [UInt8]] {
         var joined: [UInt8] = []
         for piece in copy.document.files {
             joined += try await documents.file(piece, of: copy.document.header)

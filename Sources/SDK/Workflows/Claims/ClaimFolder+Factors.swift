@@ -8,7 +8,7 @@ import Wire
 
 /// The emission factors of a claim.
 extension ClaimFolder {
-    private static let factorsName: String = "factors.json"
+    static let factorsName: String = "factors.json"
 
     /// Adds a buyer's factors to those that it gave before.
     package func add(factors tables: [FactorTable]) throws {

@@ -48,9 +48,11 @@ package struct ClaimFolder: Codable, Sendable {
     /// The node's warnings about the latest report, which no proof can show.
     package func reportWarnings() throws -> [Phrase] { try load(Self.warningsName) ?? [] }
 
+    package func add(reportWarning warning: Phrase) throws {
+        try save(reportWarnings() + [warning], as: Self.warningsName)
+    }
+
     static let warningsName: String = "warnings.json"
-    /// The claim as it was before the latest file was added. A portal plans that file repeatedly.
-    package static let addedToName: String = "added-to.json"
     package static let leftOutName: String = "left-out.json"
 
     /// Keeps a claim that is redeemed or reported, so that a later one restates it.
@@ -97,5 +99,5 @@ package struct ClaimFolder: Codable, Sendable {
 
     package static let keptPrefix: String = "signed-"
 
-    private static func keptName(_ id: String) -> String { "\(keptPrefix)\(id).json" }
+    static func keptName(_ id: String) -> String { "\(keptPrefix)\(id).json" }
 }

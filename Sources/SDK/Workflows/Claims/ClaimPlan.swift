@@ -69,17 +69,13 @@ package struct ClaimPlan: Codable, Sendable {
         return String(Digest.sha256(Array((forecast.claim + lines.joined()).utf8)).hex.prefix(16))
     }
 
-    /// The warning that a file for other sites would take their place.
+    /// The warning that the buyer has removed sites of the earlier report.
     package var lostSites: Phrase? {
-        guard droppedSites != [ConsumptionFile.unnamedSite] else {
-            return Phrase(
-                "The earlier file named no site, so this one takes the place of its consumption.")
-        }
-        return droppedSites.map { names in
+        droppedSites.map { names in
             Phrase(
                 """
-                This file lacks sites of the report that it replaces: {sites}. Their consumption \
-                will no longer be covered.
+                This plan removes sites of the report that it replaces: {sites}. Their \
+                consumption will no longer be covered.
                 """,
                 ["sites": PhraseValue.abridged(names.map { PhraseValue.user($0) })])
         }

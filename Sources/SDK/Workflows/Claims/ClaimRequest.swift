@@ -32,6 +32,18 @@ package struct ClaimRequest: Codable, Sendable {
         (self.beneficiary, self.period, self.policy) = (beneficiary, start..<end, policy)
     }
 
+    /// The choices that a claim was made with.
+    package init(_ claim: EnergyClaim) {
+        beneficiary = claim.beneficiary
+        period = claim.start..<claim.end
+        policy = claim.policy
+    }
+
+    /// Identifies the beneficiary and period, which all restatements of a claim share.
+    package var subjectID: String {
+        String(Digest.sha256(Array("\(period) \(beneficiary)".utf8)).hex.prefix(16))
+    }
+
     /// The calendar year that contains the whole period; nil if none does.
     package var year: Int? {
         let years: [Int] = [period.lowerBound, period.upperBound - 1].map {
@@ -44,16 +56,40 @@ package struct ClaimRequest: Codable, Sendable {
         claim.beneficiary.isIdentical(to: beneficiary) && claim.start..<claim.end == period
     }
 
-    /// The claim on a file's consumption, without its salt, and remarks on how the file was read.
-    ///
-    /// - Parameters:
-    ///   - zone: of the period's days; nil takes each site's from its rows.
-    ///   - draft: the sites of an unredeemed plan that stay in the claim.
-    ///   - earlier: those of redeemed claims. ``SiteList`` joins them all.
-    func claim(
-        on file: ConsumptionFile, in zone: Zone?, keeping draft: [ConsumptionSite],
-        and earlier: [ConsumptionSite]
-    ) throws -> (claim: EnergyClaim, notes: [Phrase]) {
+    /// The claim without its salt, and remarks on how the file was read and joined.
+    func claim(on upload: ClaimChange.Upload?, after change: AppliedChange) throws -> (
+        claim: EnergyClaim, notes: [Phrase]
+    ) {
+        var all: SiteList = try .init(joining: change.earlierSites)
+        var notes: [Phrase] = []
+        if let upload {
+            let (sites, remarks) = try sites(of: upload.file, in: upload.zone)
+            let isNamed: Bool = upload.siteName != nil
+            try all.add(sites, isNamed: isNamed, isAnotherSite: change.isAnotherSite)
+            notes = upload.file.notes + all.notes + remarks
+        }
+        guard !all.sites.isEmpty else {
+            throw ClientFailure.refused(
+                Phrase("The claim would have no site. Give a consumption file."),
+                advice: "For a stored claim, give --key FILE.")
+        }
+        let claim: EnergyClaim = EnergyClaim(
+            beneficiary: beneficiary, period: period, policy: policy, sites: all.sites)
+        if let site = claim.siteWithOtherHours {
+            throw ClientFailure.refused(
+                Phrase(
+                    """
+                    The hours of {site} start at another minute than those of its market. Check \
+                    the time zones, or give its consumption by day.
+                    """,
+                    ["site": PhraseValue.user(site.name)]))
+        }
+        return (claim, notes)
+    }
+
+    private func sites(of file: ConsumptionFile, in zone: Zone?) throws -> (
+        sites: [ConsumptionSite], notes: [Phrase]
+    ) {
         var outside: Int = 0
         let sites: [ConsumptionSite] = try file.sites.map { source in
             let rows: [ConsumptionSite.Row] = source.rows.map {
@@ -81,29 +117,13 @@ package struct ClaimRequest: Codable, Sendable {
                     "The file has no consumption in this period. It starts on {day}.",
                     ["day": CivilDay(first)]))
         }
-        // A draft of this very file must not hide the earlier site whose name it took.
-        let own: [String: [ConsumptionSite]] = .init(grouping: sites, by: \.identity)
-        let others: [ConsumptionSite] = draft.filter { own[$0.identity]?.first?.rows != $0.rows }
-        var all: SiteList = try .init(others + earlier)
-        for site in sites { try all.add(site) }
-        let claim: EnergyClaim = EnergyClaim(
-            beneficiary: beneficiary, period: period, policy: policy, sites: all.sites)
-        if let site = claim.siteWithOtherHours {
-            throw ClientFailure.refused(
-                Phrase(
-                    """
-                    The hours of {site} start at another minute than those of its market. Check \
-                    the time zones, or give its consumption by day.
-                    """,
-                    ["site": PhraseValue.user(site.name)]))
-        }
         let cut: Phrase = Phrase(
             """
             {amount} kWh of the file are outside the period and left out. Rows that cross its \
             ends are shared by time.
             """,
             ["amount": outside.asKilowattHours])
-        return (claim, file.notes + all.notes + (outside > 0 ? [cut] : []))
+        return (sites, outside > 0 ? [cut] : [])
     }
 
     /// Without a zone, the midnights of the site's rows show its summer time.

@@ -3,7 +3,7 @@ package import Client
 package import Intake
 import Ledger
 import LedgerSchema
-import Localization
+package import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
@@ -15,8 +15,6 @@ package struct ClaimSteps: Sendable {
     let client: NodeClient
     /// The operator's emission factors.
     package var standardFactors: FactorTable?
-    /// The folder's file with the unredeemed claim to which a file is added.
-    package var draftName: String = ReportFiles.claim
 
     package init(_ folder: ClaimFolder, _ account: AccountID, _ client: NodeClient) {
         (self.folder, self.account, self.client) = (folder, account, client)
@@ -74,14 +72,55 @@ package struct ClaimSteps: Sendable {
         return open
     }
 
-    /// Records the claim if the ledger needs that, and redeems what is left of the plan.
+    /// Records the claim if the ledger needs that, redeems what is left of the plan, and stores
+    /// the claim as a private document.
     ///
-    /// A repeated transaction names the same D-RECs, so the ledger takes each one only once.
+    /// - Returns: a warning if the claim could not be stored.
     package func redeem(
         _ plan: ClaimPlan, by signer: Signer, channel: ProtoChannel,
         progress: (_ entry: LogIndex, _ left: Int) -> Void = { _, _ in }
+    ) async throws -> Phrase? {
+        let business: Business = .init(signer, channel: channel) { $0 }
+        let file: ClaimFile = try folder.claim()
+        let open: [ClaimPlan.Redemption] = try await remaining(of: plan)
+        // A plan that was made without a key has not seen the stored claims.
+        try await folder.fetchCopies(of: ClaimRequest(file.claim), from: business)
+        let isOutdated: Bool = try folder.keptClaims().contains {
+            $0.claim.hasSameSubject(as: file.claim) && !file.includes(claim: $0.id)
+        }
+        guard !isOutdated else {
+            throw ClientFailure.refused(
+                Phrase("Another claim is stored for this period. Plan again to count it."))
+        }
+        do {
+            try await sign(open, of: plan, by: signer, channel: channel, progress: progress)
+        } catch {
+            // A part may have been redeemed.
+            _ = try? await store(file, by: business)
+            throw error
+        }
+        return try await store(file, by: business)
+    }
+
+    private func store(_ file: ClaimFile, by business: Business) async throws -> Phrase? {
+        guard try await standing(of: file).isKnown else { return nil }
+        try folder.keep(file)
+        do {
+            try await folder.storeCopy(of: ClaimRequest(file.claim), by: business)
+            return nil
+        } catch let failure as ClientFailure {
+            return Phrase(
+                "The claim is redeemed, but has no second copy yet: {reason}",
+                ["reason": failure.reason.phrase])
+        }
+    }
+
+    /// A repeated transaction names the same D-RECs, so the ledger takes each one only once.
+    private func sign(
+        _ redemptions: [ClaimPlan.Redemption], of plan: ClaimPlan, by signer: Signer,
+        channel: ProtoChannel, progress: (_ entry: LogIndex, _ left: Int) -> Void
     ) async throws {
-        var open: ArraySlice<ClaimPlan.Redemption> = try await remaining(of: plan)[...]
+        var open: ArraySlice<ClaimPlan.Redemption> = redemptions[...]
         let devices: [DeviceID] = open.isEmpty ? [] : plan.devices.joined().map { DeviceID($0) }
         if let device = try await client.suspended(among: devices).min() {
             throw ClientFailure.refused(
@@ -89,8 +128,9 @@ package struct ClaimSteps: Sendable {
                     "Since planning, {device} or its owner was suspended. Plan again.",
                     ["device": "\(device)"]))
         }
-        let redemptions: Int = open.count
-        try await record(plan, by: signer, channel: channel) { progress($0, $1 + redemptions) }
+        try await record(plan, by: signer, channel: channel) {
+            progress($0, $1 + redemptions.count)
+        }
         guard !open.isEmpty else { return }
         let file: ClaimFile = try folder.claim()
         try folder.keep(file)

@@ -9,36 +9,86 @@ struct SiteList {
     /// In the order in which they first came.
     private(set) var sites: [ConsumptionSite] = []
     private var indices: [String: Int] = [:]
+    /// The identities of the earlier sites that the file leaves as they are.
+    private var untouched: Set<String> = []
     private var renamed: [Phrase] = []
     private var changed: [PhraseValue] = []
     private var replacedWattHours: Int = 0
 
-    /// - Parameter earlier: of several versions of a site, the first counts.
-    init(_ earlier: [ConsumptionSite]) throws {
+    /// - Parameter earlier: of several versions of a named site, the first counts.
+    init(joining earlier: [ConsumptionSite]) throws {
         for site in earlier {
-            if let index = indices[site.identity], sites[index].country == site.country { continue }
-            try add(site)
+            let known: ConsumptionSite? = indices[site.identity].map { sites[$0] }
+            if known?.country == site.country, !site.isUnnamed { continue }
+            try add(site, isNamed: !site.isUnnamed)
         }
     }
 
     var notes: [Phrase] {
-        guard !changed.isEmpty else { return renamed }
         let replacement = Phrase(
             "This file replaces {amount} kWh of earlier consumption at {sites}.",
             ["amount": replacedWattHours.asKilowattHours, "sites": PhraseValue.abridged(changed)])
-        return renamed + [replacement]
+        let kept: [PhraseValue] = sites.filter { untouched.contains($0.identity) }.map {
+            .user($0.name)
+        }
+        let keeping = Phrase(
+            "The claim keeps these sites of earlier files: {sites}.",
+            ["sites": PhraseValue.abridged(kept)])
+        return renamed + (changed.isEmpty ? [] : [replacement]) + (kept.isEmpty ? [] : [keeping])
     }
 
-    mutating func add(_ site: ConsumptionSite) throws {
+    /// Adds the sites of one file.
+    ///
+    /// - Parameters:
+    ///   - isNamed: whether the buyer has named the file's site.
+    ///   - isAnotherSite: whether a site without a name is known to be a new one.
+    /// - Throws: ``Intake/ImportProblem`` if the file could be a correction or another site.
+    mutating func add(_ new: [ConsumptionSite], isNamed: Bool, isAnotherSite: Bool) throws {
+        untouched = Set(indices.keys)
+        for site in new where site.isUnnamed && !isNamed && !isAnotherSite {
+            try requireUnambiguous(site)
+        }
+        for site in new { try add(site, isNamed: isNamed || !site.isUnnamed) }
+    }
+
+    private func requireUnambiguous(_ site: ConsumptionSite) throws {
+        guard indices[placed(site, isNamed: false).identity] == nil else { return }
+        let time: RangeSet<Int> = site.coveredTime
+        let rivals: [ConsumptionSite] = sites.filter {
+            $0.country == site.country && !$0.coveredTime.isDisjoint(time)
+        }
+        guard !rivals.isEmpty else { return }
+        throw ImportProblem(
+            Phrase(
+                """
+                The file names no site, and the claim already has consumption for its time at \
+                {sites}. Name the file’s site: an earlier name corrects that site, and a new \
+                name adds one.
+                """,
+                ["sites": PhraseValue.abridged(rivals.map { PhraseValue.user($0.name) })]),
+            remedy: .choose([ReadAnswer(.device)]))
+    }
+
+    /// The site under the name of the one that it joins, or else under a free name.
+    private func placed(_ site: ConsumptionSite, isNamed: Bool) -> ConsumptionSite {
         var number: Int = 1
         var named: ConsumptionSite = site
-        while let index = indices[named.identity], !isSamePlace(sites[index], site) {
+        while let index = indices[named.identity] {
+            // Companies use one name in several countries, and all files without names share one.
+            let old: ConsumptionSite = sites[index]
+            if old.country == site.country, isNamed || site.agrees(with: old) { break }
             number += 1
             named = site.renamed("\(site.name) \(number)")
         }
+        return named
+    }
+
+    private mutating func add(_ site: ConsumptionSite, isNamed: Bool) throws {
+        let named: ConsumptionSite = placed(site, isNamed: isNamed)
+        untouched.remove(named.identity)
         guard let index = indices[named.identity] else {
             append(named)
-            if number > 1 {
+            if named.name != site.name {
                 renamed.append(
                     Phrase(
                         "The claim has another {name}, so this one is added as {site}.",
@@ -64,11 +114,6 @@ struct SiteList {
             replacedWattHours += old.rows.wattHours + site.rows.wattHours - joined.rows.wattHours
         }
         sites[index] = joined
-    }
-
-    /// Companies use one name in several countries, and files without names all have the same.
-    private func isSamePlace(_ old: ConsumptionSite, _ new: ConsumptionSite) -> Bool {
-        old.country == new.country && (!new.isUnnamed || new.agrees(with: old))
     }
 
     private mutating func append(_ site: ConsumptionSite) {
