@@ -63,6 +63,8 @@ static const unsigned char *const verifier_modules[] = {
     }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/verified.js" suffix(, 0)
     }, (const unsigned char[]){
+#embed "../../Web/Explorer/BrowserVerifier/verdict.js" suffix(, 0)
+    }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/statement.js" suffix(, 0)
     }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/proof-check.js" suffix(, 0)

@@ -71,8 +71,9 @@ extension World {
         let outcome = try driver.run([
             "verify", folder + "/proof.json", "--genesis", folder + "/genesis.json", "--json",
         ])
-        require(outcome.isAccepted, .truth, "a proof does not hold", "\(span): \(outcome.text)")
-        guard outcome.isAccepted else { return }
+        let holds = outcome.isAccepted || outcome.code == 3
+        require(holds, .truth, "a proof does not hold", "\(span): \(outcome.text)")
+        guard holds else { return }
         let proved = try decoder.decode(Checked.self, from: outcome.output).statement.standingParts
         let shown = (try get("/v1/drecs/\(span)") as Statement).standingParts
         require(

@@ -36,7 +36,8 @@ struct Submission {
     }
 
     var badge: HTML {
-        let tones: [VerificationStatus: Tone] = [.open: .waiting, .issued: .good, .frozen: .bad]
+        // Issued energy may have been recalled since, which only its D-RECs' standing shows.
+        let tones: [VerificationStatus: Tone] = [.open: .waiting, .frozen: .bad]
         return record.status.map { .status(HTML($0.phrase), tones[$0] ?? .neutral) } ?? .empty
     }
 }

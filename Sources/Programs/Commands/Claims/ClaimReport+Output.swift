@@ -19,6 +19,12 @@ extension ClaimReport {
             """
     }
 
+    /// The last line of a report that has recalled, frozen or doubted energy.
+    fileprivate var fault: String {
+        guard leftOut > 0 else { return "" }
+        return "\nBut \(thousandth(leftOut)) kWh are recalled, frozen or doubted, and do not count."
+    }
+
     fileprivate var tables: String {
         let rows: [(name: String, figures: Figures, eligible: Int)] =
             markets.map { ($0.name, $0.figures, $0.eligible) } + [("Total", total, eligible)]
@@ -132,7 +138,7 @@ extension Result<ClaimReport, ClaimFailure> {
             proofs hold, and every file was computed again.
             \(report.currency)
             Not checked: the consumption, the factors, the hosts' waivers, suspensions and \
-            later recalls.
+            later recalls.\(report.fault)
             """
         }
     }
@@ -141,12 +147,12 @@ extension Result<ClaimReport, ClaimFailure> {
         switch self {
         case .failure(let failure):
             [
-                "holds": false, "failedStep": .string(failure.step.rawValue),
+                "failedStep": .string(failure.step.rawValue),
                 "reason": .string(failure.description), "report": .null,
             ]
         case .success(let report):
             [
-                "holds": true, "failedStep": .null, "reason": .null,
+                "failedStep": .null, "reason": .null,
                 "report": try report.canonicalJSON(),
             ]
         }

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Client
 import Foundation
 import NIOCore
@@ -71,6 +72,11 @@ struct NetworkSurvey: Sendable {
         guard troubled.isEmpty else {
             throw ClientFailure.failed("not ready: \(troubled.joined(separator: ", "))")
         }
+        let warnings: [String] = findings.compactMap { finding in
+            finding.status?.warning.map { "ATTENTION: \(finding.name): \($0)." }
+        }
+        warnings.forEach(Output.note)
+        guard warnings.isEmpty else { throw ExitCode.findings }
     }
 
     /// Names the nodes that the others have gone on without, and that do not know it themselves.

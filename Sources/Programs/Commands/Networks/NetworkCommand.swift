@@ -47,7 +47,8 @@ struct NetworkCommand: AsyncParsableCommand {
             discussion: """
                 With the directory of a local network all its nodes are asked, and whether they \
                 agree at the height that all have reached. Exits with 2 if a node is not ready, \
-                is left behind or cannot be reached, with 1 if nodes differ.
+                is left behind or cannot be reached, with 1 if nodes differ, and with 3 if a node \
+                warns of a problem.
 
                 Example: drec network status my-network
                 """)
@@ -73,6 +74,7 @@ struct NetworkCommand: AsyncParsableCommand {
             node.display(.object(members))
             if !node.json { safety?.lines.forEach(Output.line) }
             if let failure = report.failure { throw ClientFailure.failed(failure) }
+            if report.hasTroubles { throw ExitCode.findings }
         }
     }
 }

@@ -113,7 +113,7 @@ struct NodeCommand: AsyncParsableCommand {
                 The first line says what is wrong and what to do, or that all is well. \
                 Operator-only details come from the member port and are omitted without it. Exits \
                 with 2 if the node is not ready, no blocks are being finalized, or an authority is \
-                not signing.
+                not signing, and with 3 if the first line says ATTENTION.
 
                 Example: drec node status
 
@@ -146,6 +146,7 @@ struct NodeCommand: AsyncParsableCommand {
                 if all { Output.line("\n" + whole.outline()) }
             }
             if let failure = report.failure { throw ClientFailure.failed(failure) }
+            if report.needsAttention { throw ExitCode.findings }
         }
     }
 

@@ -24,6 +24,12 @@ package struct NodeReport: Sendable {
         return silence.map { "this authority is not signing: \($0)" }
     }
 
+    /// Whether the first of the ``lines`` is other than "all is well".
+    package var needsAttention: Bool { hasTroubles || operation == nil }
+
+    /// The same for the ``headlines``.
+    package var hasTroubles: Bool { !troubles.isEmpty }
+
     /// The problems, worst first, or a line that there are none.
     package var headlines: [String] { troubles.isEmpty ? ["all is well"] : troubles }
 

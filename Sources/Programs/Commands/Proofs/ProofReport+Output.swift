@@ -56,7 +56,7 @@ extension ProofReport {
 
     var json: CanonicalJSON {
         [
-            "holds": .boolean(holds), "inPage": .boolean(isInPage),
+            "inPage": .boolean(isInPage),
             "steps": .array(
                 lines.map {
                     [

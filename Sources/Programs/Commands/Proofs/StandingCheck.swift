@@ -9,7 +9,7 @@ import Workflows
 
 /// Today's standing of a verified file, for `drec verify`. Without a node it is unknown.
 struct StandingCheck {
-    private var standing: TodaysStanding?
+    private(set) var standing: TodaysStanding?
     private var recalls: [LogIndex] = []
 
     /// Nil unless the proof holds and has energy.

@@ -12,9 +12,9 @@ struct VerifyCommand: AsyncParsableCommand {
         abstract: "Check a proof, a claim's report or an archive with only the genesis file.",
         discussion: """
             Works offline and reports each check, from the document's hash to the energy of the \
-            readings. Exit code 0 only if every mandatory check passes. A proof can hold for \
-            D-RECs that are withdrawn, frozen or doubted: the report's last line and, with --json, \
-            statement.standing say so.
+            readings. The exit code is 0 if the file holds and shows no fault, 1 if a check fails, \
+            2 if the file is damaged, 3 if it holds but has recalled, frozen, withdrawn or doubted \
+            energy or a false inspection, and 4 if --online finds it out of date.
 
             Former authorities' keys could be used to forge a different history. To guard against \
             that, --require-witness requires a number of authorities' cosignatures on the log, and \
@@ -53,6 +53,14 @@ struct VerifyCommand: AsyncParsableCommand {
             let checkpoint = try CheckpointFile.load(path)
             return (checkpoint.size, checkpoint.root)
         }
+        let verdict: FileVerdict = try await verify(demands)
+        if verdict == .damaged {
+            Output.note("drec: \(file.singleLine) is damaged or of another format. Get it again.")
+        }
+        guard verdict == .good else { throw verdict.exitCode }
+    }
+
+    private func verify(_ demands: ProofCheck.Demands) async throws -> FileVerdict {
         if FileStatus(path: file + "/log")?.kind == .directory
             || FileStatus(path: file + "/tables") != nil
         {
@@ -65,36 +73,41 @@ struct VerifyCommand: AsyncParsableCommand {
         // tells it.
         let bytes = try KeyFile.readStart(of: file, count: ProofFile.byteLimit + 1)
         let founding = try KeyFile.readStart(of: genesis, count: FoundingDocument.byteLimit + 1)
-        guard !bytes.starts(with: "PK".utf8) else {
-            var leftOut: [DRECRange] = []
-            let result = ReportCheck.verify(file, genesis: founding, demands: demands) {
-                leftOut = $0
-            }
-            var today: StandingCheck?
-            if case .success(let report) = result {
-                today = try await StandingCheck(
-                    report, leftOut: leftOut, at: online, genesis: founding)
-            }
-            if json {
-                Output.json(try today?.added(to: result.json()) ?? result.json())
-            } else {
-                today?.tell()
-                Output.line(result.text)
-                today?.repeatWarning()
-            }
-            if case .failure = result { throw ExitCode(1) }
-            return
+        if bytes.starts(with: "PK".utf8) {
+            return try await verifyReport(genesis: founding, demands)
         }
         let report = ProofCheck.report(on: bytes, genesis: founding, demands: demands)
         let today: StandingCheck? = try await .init(report, at: online, genesis: founding)
+        return show(FileVerdict(report), today, json: report.json, text: report.tell)
+    }
+
+    private func verifyReport(genesis: [UInt8], _ demands: ProofCheck.Demands) async throws
+        -> FileVerdict
+    {
+        var leftOut: [DRECRange] = []
+        let result = ReportCheck.verify(file, genesis: genesis, demands: demands) { leftOut = $0 }
+        var today: StandingCheck?
+        if case .success(let report) = result {
+            today = try await StandingCheck(report, leftOut: leftOut, at: online, genesis: genesis)
+        }
+        return show(FileVerdict(result), today, json: try result.json()) {
+            Output.line(result.text)
+        }
+    }
+
+    /// Prints a file's result with the node's answer, and returns the verdict of both.
+    private func show(
+        _ ofFile: FileVerdict, _ today: StandingCheck?, json result: CanonicalJSON, text: () -> Void
+    ) -> FileVerdict {
+        let verdict: FileVerdict = ofFile.considering(today?.standing)
         if json {
-            Output.json(today?.added(to: report.json) ?? report.json)
+            Output.json(verdict.added(to: today?.added(to: result) ?? result))
         } else {
             today?.tell()
-            report.tell()
+            text()
             today?.repeatWarning()
         }
-        guard report.holds else { throw ExitCode(1) }
+        return verdict
     }
 
     /// Points from a directory that is easily taken for an archive or a report to the right path.

@@ -12,7 +12,8 @@ struct ScreenCommand: AsyncParsableCommand {
         commandName: "screen", abstract: "Look for readings that may be false.",
         discussion: """
             Reads all devices of a node, or files that need not be imported yet. A finding shows \
-            where to look. It proves nothing, and changes nothing.
+            where to look. It proves nothing, and changes nothing. The exit code is 3 if there is \
+            a finding.
 
             Example: drec screen --devices devices.csv --readings readings.csv
             """)
@@ -74,6 +75,7 @@ struct ScreenCommand: AsyncParsableCommand {
             )
         }
         Output.note(Self.summary(of: verdicts, devices: fleet.names.count))
+        if verdicts[.finding] != nil { throw ExitCode.findings }
     }
 
     /// Questions go to standard error, so that the output has findings only.

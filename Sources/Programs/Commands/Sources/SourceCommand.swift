@@ -143,14 +143,20 @@ extension SourceCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
             abstract: "List sources with their last result.",
-            discussion: "Example: drec node source list --config node-0/node.json")
+            discussion: """
+                The exit code is 3 if a source's last run failed or had refused rows.
+
+                Example: drec node source list --config node-0/node.json
+                """)
         @OptionGroup var place: Place
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let (files, context) = try place.open()
+            var hasProblem: Bool = false
             for source in try files.load() {
                 let state = try await context.store.state(ofSource: source.name)
+                if state.hasFailed || state.jobWithRefusals != nil { hasProblem = true }
                 if json {
                     Output.json([
                         "source": .string(source.name), "account": .string("\(source.account)"),
@@ -167,6 +173,7 @@ extension SourceCommand {
                 let command = source.command.map(\.shellWord).joined(separator: " ")
                 Output.line("\(source.name)  \(source.account)  \(note)  (\(command))")
             }
+            if hasProblem { throw ExitCode.findings }
         }
     }
 

@@ -9,7 +9,8 @@ import {
 import { checkReport } from "./report-check.js";
 import { reportDetails, reportVerdict } from "./report-parts.js";
 import { todaysStanding } from "./today.js";
-import { evidenceLines, verdictOf, verifiedTables } from "./verified-parts.js";
+import { consideringToday, fileVerdict } from "./verdict.js";
+import { evidenceLines, headlineOf, verifiedTables } from "./verified-parts.js";
 import { tr } from "./words.js";
 
 const isSaved = !location.protocol.startsWith("http");
@@ -176,17 +177,18 @@ async function check() {
       : await checkProof(bytes, genesisBytes, demands);
     const milliseconds = performance.now() - start;
     const sources = facts(await sourceFacts(milliseconds, demands));
-    const today = !report.holds ? [] : await todaysStanding(
+    const today = !report.holds ? null : await todaysStanding(
       { ...report, counted }, hex((await readGenesis(genesisBytes)).network), isSaved);
     // What was chosen meanwhile has a report of its own.
     if (number !== latest) return;
+    report.verdict = consideringToday(fileVerdict(report), today);
     if (archive) {
       tell(...reportVerdict(report));
       result.replaceChildren(...reportDetails(report), sources);
     } else {
       showProof(report, sources);
     }
-    byId("today").replaceChildren(...today);
+    byId("today").replaceChildren(...(today ? [today.box] : []));
     result.append(element("details", {}, element("summary", {}, tr("The report as JSON")),
       element("pre", { id: "report", tabindex: "0" }, JSON.stringify(report, null, 1))));
     result.setAttribute("data-milliseconds", milliseconds.toFixed(1));
@@ -233,8 +235,7 @@ function hasWrongFile(report) {
 function showProof(report, sources) {
   const lead = report.holds ? sentence(report.statement) : [failure(report)];
   const result = byId("result");
-  const [tone, headline] = report.holds ? verdictOf(report.statement)
-    : ["state-failed", tr("The proof does not hold")];
+  const [tone, headline] = headlineOf(report);
   tell(tone,
     element("h2", {}, headline),
     element("p", { class: "lead", id: "sentence" }, ...lead),

@@ -2,6 +2,7 @@
 import { element, facts, stepList, table, written } from "./page-parts.js";
 import { FILTERS } from "./report-template.js";
 import { timeText } from "./statement.js";
+import { fileVerdict } from "./verdict.js";
 import { countryName, day, exactTime, localDecimal, tr } from "./words.js";
 
 /** @import {ReportResult} from "./report-check.js" */
@@ -116,7 +117,8 @@ function figureNotes({ total, contribution, fallback, policy, markets, currentAt
  * The tone and the content of the page's status.
  * @type {(result: ReportResult) => [string, ...Element[]]}
  */
-export function reportVerdict({ holds, failedStep, reason, report }) {
+export function reportVerdict(result) {
+  const { holds, failedStep, reason, report } = result;
   const lead = (text) => element("p", { class: "lead", id: "sentence" }, text);
   if (!holds) {
     return ["state-failed", element("h2", {}, tr("The report does not hold")),
@@ -129,8 +131,9 @@ export function reportVerdict({ holds, failedStep, reason, report }) {
     firstDay: day(Date.parse(report.firstDay)), lastDay: day(Date.parse(report.lastDay)),
   }));
   const caveats = caveatLines(report);
+  const tone = fileVerdict(result) === "faulty" ? "state-faulty" : "state-open";
   return caveats.length === 0 ? ["state-good", element("h2", {}, tr("The report holds")), summary]
-    : ["state-open", element("h2", {}, tr("The report holds, with caveats")), summary,
+    : [tone, element("h2", {}, tr("The report holds, with caveats")), summary,
       element("ul", { id: "caveats" }, ...caveats)];
 }
 

@@ -10,6 +10,7 @@ import { listOf, tr } from "./words.js";
  *   notes: string[]}} TodaysPart
  * @typedef {{hasNewFault: boolean, redeemed: number, writtenOff: number, transferred: number,
  *   cancelled: number}} Changes
+ * @typedef {{standing: string, box: Element, hasFault?: boolean}} Today
  */
 
 const DAY_MILLISECONDS = 86_400_000;
@@ -220,7 +221,12 @@ function comparison(parts, inReport) {
   ].map((line) => element("li", {}, line)))];
 }
 
-/** @type {(result: any, network: string) => Promise<any[]>} */
+/** @type {(part: TodaysPart) => boolean} */
+function isInQuestion({ standing, notes }) {
+  return FAULTS.includes(standing) || notes.includes("recallProposed");
+}
+
+/** @type {(result: any, network: string) => Promise<Today>} */
 async function askForVerdict({ statement, levels, report, counted }, network) {
   const status = await askNode("/v1/status");
   // An earlier state would look like a later change, and a node that is cut off stays ready.
@@ -249,21 +255,22 @@ async function askForVerdict({ statement, levels, report, counted }, network) {
   const changes = statement ? await changesSince(statement, all, lots.flat()) : null;
   const replaced = replacedEnergy(all, counted, refills.flat(), block);
   const [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes, replaced);
-  const isQuestioned = verdict !== "valid" && all.some((part) =>
-    FAULTS.includes(part.standing) || part.notes.includes("recallProposed"));
+  const isQuestioned = verdict !== "valid" && all.some(isInQuestion);
   const list = isQuestioned ? [" ", element("a", { href: "/recalls" }, tr("Recalls"))] : [];
-  return todaysBox(verdict, headline, [advice, ...list], comparison(all, counted));
+  const hasFault = countedEnergy(all.filter(isInQuestion), counted) > 0;
+  return { ...todaysBox(verdict, headline, [advice, ...list], comparison(all, counted)), hasFault };
 }
 
-/** @type {(verdict: string, headline: string, advice: any[], figures: Element[]) => Element[]} */
+/** @type {(verdict: string, headline: string, advice: any[], figures: Element[]) => Today} */
 function todaysBox(verdict, headline, advice, figures) {
-  return [element("div", { "data-standing": verdict },
-    element("h2", {}, headline), element("p", {}, ...advice), ...figures)];
+  const box = element("div", { "data-standing": verdict },
+    element("h2", {}, headline), element("p", {}, ...advice), ...figures);
+  return { standing: verdict, box };
 }
 
 /**
- * The box above a verified file's result.
- * @type {(result: any, network: string, isOffline: boolean) => Promise<Element[]>}
+ * The node's answer, with its box above a verified file's result.
+ * @type {(result: any, network: string, isOffline: boolean) => Promise<Today>}
  */
 export async function todaysStanding(result, network, isOffline) {
   const unknownBox = (advice) =>

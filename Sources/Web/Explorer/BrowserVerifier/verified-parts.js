@@ -1,5 +1,6 @@
 // What the page shows of verified energy: who attested it, what is frozen, what registries say.
 import { element, energyOf, table, written } from "./page-parts.js";
+import { fileVerdict } from "./verdict.js";
 import { FAULTS } from "./verified.js";
 import { day, exactTime, fragment, labelOf, listOf, tr } from "./words.js";
 
@@ -22,12 +23,15 @@ function line(word, tone, ...content) {
 }
 
 /** The headline and its tone, which is good only if the file shows no fault and can hide none. */
-export function verdictOf(statement) {
+export function headlineOf(report) {
+  const { holds, statement } = report;
+  if (!holds) return ["state-failed", tr("The proof does not hold")];
   const { standing, depth, projects } = statement;
-  if (depth === "totals" && standing === "doubted") {
-    return ["state-faulty", tr("The proof holds, but some of the energy may be frozen")];
+  if (fileVerdict(report) === "faulty") {
+    const isUnlocated = depth === "totals" && standing === "doubted";
+    return ["state-faulty", isUnlocated
+      ? tr("The proof holds, but some of the energy may be frozen") : faultHeadline(statement)];
   }
-  if (FAULTS.includes(standing)) return ["state-faulty", faultHeadline(statement)];
   if (["holdings", "totals"].includes(depth) && projects.some(({ attested }) => attested)) {
     return ["state-open", tr("The proof holds, but does not show who attested the energy")];
   }

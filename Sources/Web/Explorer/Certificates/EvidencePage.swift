@@ -28,8 +28,7 @@ struct EvidencePage: Sendable {
                 by: record.entry, from: 0, limit: ClaimTable.limit + 1)?
                 .map(\.window) ?? [], network: gateway.network.hash,
             countries: [pool?.country ?? ""])
-        let doubted = try await doubted(of: value)
-        let badge = doubted.isEmpty ? record.badge : HTML.badge(doubted)
+        let parts: [Standing.Part] = try await gateway.standing(of: record)
         let owner = try await names.link(AccountID(value.account))
         let day = HTML.date(Timestamp(value.time))
         let sent =
@@ -45,10 +44,10 @@ struct EvidencePage: Sendable {
         return Page(
             title: Phrase("Readings {number}", ["number": String(number)]),
             heading: tr("{energy} of solar energy", ["energy": Words.energy(value.wattHours)])
-                + " \(badge)",
+                + " \(record.badge(parts))",
             body: """
-                \(HTML.lead(sent, doubted.isEmpty ? EvidencePage.meaning(of: record) : .empty))\
-                \(HTML.warning(doubted))\
+                \(HTML.lead(sent, EvidencePage.meaning(of: record, parts)))\
+                \(HTML.warning(parts))\
                 \(HTML.section(tr("Attestations"), try await attestors(value, &names)))
                 \(claims.html(all: "/v1/entries/\(number)/reads"))\
                 \(HTML.folded(tr("Hashes and entries"), all))
@@ -56,35 +55,10 @@ struct EvidencePage: Sendable {
             json: "/v1\(path)", path: path)
     }
 
-    /// The doubted D-RECs that lie wholly in its energy.
-    private func doubted(of value: ProtoVerificationValue) async throws -> [Standing.Part] {
-        var parts: [Standing.Part] = []
-        for place in value.standing {
-            let first = DRECSerial((place.offset + WattHours.perDREC - 1) / WattHours.perDREC + 1)
-            let last = DRECSerial((place.offset + place.length) / WattHours.perDREC)
-            let series = SeriesID(project: PoolID(value.project), vintage: place.vintage)
-            guard let range = DRECRange(series: series, first: first, last: last) else { continue }
-            parts += try await doubted(in: range)
-        }
-        return parts
-    }
-
-    /// Halves a range that has too many lots for one query.
-    private func doubted(in range: DRECRange) async throws -> [Standing.Part] {
-        do {
-            let lots: [LotRecord] = try await gateway.lots(holding: range) ?? []
-            return Standing(of: range, in: lots).parts.filter { $0.verdict == .doubted }
-        } catch is RangeTooWideError where range.count > 1 {
-            var parts: [Standing.Part] = []
-            for half in range.halves { parts += try await doubted(in: half) }
-            return parts
-        }
-    }
-
-    private static func meaning(of record: AttestedSubmission) -> HTML {
+    private static func meaning(of record: AttestedSubmission, _ parts: [Standing.Part]) -> HTML {
         switch record.status {
         case .open: tr("There are no certificates for them yet.")
-        case .issued: tr("The certificates can be sold and redeemed.")
+        case .issued: use(of: parts)
         case .frozen:
             tr(
                 """
@@ -97,6 +71,16 @@ struct EvidencePage: Sendable {
                 "They were wrong: <a>others</a> replaced them.",
                 link: "/verifications/\(record.value.correctedBy)")
         }
+    }
+
+    /// The use that can still be made of the D-RECs. The warning explains any faults.
+    private static func use(of parts: [Standing.Part]) -> HTML {
+        guard !parts.isEmpty, parts.faults.isEmpty else { return .empty }
+        guard !parts.areSellable else { return tr("The certificates can be sold and redeemed.") }
+        let amounts: [PhraseValue] =
+            parts.amounts.map { parts.label(of: $0, kilowattHours: $1).phraseValue }
+        let all: Phrase = .init("In all: {amounts}.", ["amounts": PhraseValue.list(amounts)])
+        return .sentences([HTML(all)] + HTML.notes(parts).map { "\($0)." })
     }
 
     private func attestors(

@@ -60,3 +60,16 @@ extension Words {
         Digits.grouped(decimal: kilowattHours.thousandth) + "\u{A0}MWh"
     }
 }
+
+extension [Standing.Part] {
+    /// Whether a page may say that all of these D-RECs can be sold, or are for sale.
+    var areSellable: Bool {
+        let obstacles: Set<Standing.Note> = [
+            .holderSuspended, .offerExpired, .inEscrow, .recallProposed, .sourceUnknown,
+            .deviceSuspended, .producerSuspended, .reviewerBanned,
+        ]
+        return allSatisfy {
+            [.available, .offered].contains($0.verdict) && obstacles.isDisjoint(with: $0.notes)
+        }
+    }
+}

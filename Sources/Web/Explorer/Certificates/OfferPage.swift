@@ -26,7 +26,7 @@ struct OfferPage: Sendable {
         let portal = site.isInPortal ? "" : site.portal
         let parts = offer.parts
         let obstacles = HTML.notes(parts).map { "<p class=\"notice bad\">\($0).</p>\n" as HTML }
-        let isOpen = parts.faults.isEmpty && obstacles.isEmpty
+        let isOpen = parts.areSellable
         let buy: HTML =
             (isOpen ? portal : nil).map {
                 .paragraph(

@@ -71,9 +71,10 @@ extension ReviewRecord: ListItem {
 }
 
 extension AttestedSubmission: ListItem {
-    /// How far they are, in a word.
-    var badge: HTML {
+    /// How far they are, in a word, unless their D-RECs have a fault.
+    func badge(_ parts: [Standing.Part]) -> HTML {
         switch status {
+        case .issued where parts.worst.isFault: HTML.badge(parts)
         case .open: HTML.badge(tr("Not issued yet"), .waiting)
         case .issued: HTML.badge(tr("Verified"), .good)
         case .frozen: HTML.badge(tr("Frozen"), .bad)
@@ -87,9 +88,11 @@ extension AttestedSubmission: ListItem {
             names.append(try await renderer.name(attestation.account))
         }
         let energy = Words.about(value.wattHours)
+        let parts: [Standing.Part] = try await renderer.standing(of: self)
+        let hasFault: Bool = status == .frozen || parts.worst.isFault
         return HTML.item(
-            status == .open ? .clock : .check,
-            tone: status == .frozen ? "bad" : status == .open ? "waiting" : .empty,
+            hasFault ? .cross : status == .open ? .clock : .check,
+            tone: hasFault ? "bad" : status == .open ? "waiting" : .empty,
             HTML.link(
                 "/verifications/\(entry.rawValue)",
                 tr(
@@ -100,6 +103,6 @@ extension AttestedSubmission: ListItem {
                 names.isEmpty
                     ? tr("not attested yet")
                     : tr("attested by {attestors}", ["attestors": names.joined(by: ", ")]),
-            ], badge)
+            ], badge(parts))
     }
 }

@@ -53,6 +53,10 @@ struct ListRenderer {
         return HTML.link("/accounts/\(id)", try await feed.names.plain(id))
     }
 
+    func standing(of readings: AttestedSubmission) async throws -> [Standing.Part] {
+        try await gateway.standing(of: readings)
+    }
+
     private mutating func project(_ id: PoolID) async throws -> ProtoProjectValue {
         if let known = projects[id] { return known }
         let value = try await gateway.project(id)?.value ?? ProtoProjectValue()
