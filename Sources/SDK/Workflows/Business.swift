@@ -151,6 +151,7 @@ package struct Business: Sendable {
         case .reject: try await consequences(ofRejecting: &input)
         case .deliver: try await consequences(ofDelivering: &input)
         case .replace: try await consequences(ofReplacing: &input)
+        case .issue: try await consequences(ofIssuing: &input)
         case .changeSponsor: try await consequences(ofLeaving: &input)
         case .withdrawReadings: try await consequences(ofWithdrawing: &input)
         default: nil

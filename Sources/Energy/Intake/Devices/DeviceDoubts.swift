@@ -1,13 +1,27 @@
-import Localization
+package import Localization
 import Primitives
-import Wire
+package import Wire
 
 /// What the ledger would accept of a device, and what is most likely a slip.
-enum DeviceDoubts {
+package enum DeviceDoubts {
     /// Largest devices of a kind in watts, generously.
     private static let largest: [ProtoDeviceKind: UInt64] = [
         .lantern: 100, .solarHomeSystem: 10_000,
     ]
+
+    /// The doubts that a change raises, without those that the device had before.
+    package static func doubts(aboutChanging old: ProtoDeviceDetails, to new: ProtoDeviceDetails)
+        -> [Phrase]
+    {
+        let (before, after) = (doubts(old), doubts(new))
+        return after.filter { !before.contains($0) }
+    }
+
+    private static func doubts(_ details: ProtoDeviceDetails) -> [Phrase] {
+        doubts(
+            details, latitude: String(Double(details.latitudeE2) / 100),
+            longitude: String(Double(details.longitudeE2) / 100))
+    }
 
     static func doubts(_ details: ProtoDeviceDetails, latitude: String, longitude: String)
         -> [Phrase]

@@ -29,6 +29,8 @@ package struct FleetAccount: Sendable {
     /// The user's roles in this account; nil if the user may not act for it.
     package var roles: KeyRoles?
     package var totals: AccountTotals
+    /// The energy that it may still have issued without an approval; nil for none.
+    package var allowanceWattHours: UInt64?
     /// The latest sale with each kind of open work, if it is known.
     package var sales: [OpenWork: LogIndex] = [:]
     var latestFile: FileSummary?
@@ -43,7 +45,8 @@ extension FleetAccount {
     package init(_ account: V1.Account, roles: KeyRoles?, totals: AccountTotals) {
         self.init(
             id: account.id, name: account.name, country: account.country, kind: account.kind,
-            status: account.status, suspension: account.suspension, roles: roles, totals: totals)
+            status: account.status, suspension: account.suspension, roles: roles, totals: totals,
+            allowanceWattHours: account.allowanceWattHours)
     }
 
     /// A button that switches to this account and opens one of its pages.

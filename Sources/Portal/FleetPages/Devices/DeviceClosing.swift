@@ -129,7 +129,9 @@ struct DeviceClosingView {
 }
 
 extension VisitorPage {
-    func editor(for owner: AccountID) -> DeviceEditor {
-        DeviceEditor(context.signer(owner, visitor.key), channel: .web)
+    func editor(for owner: AccountID, acceptsDoubts: Bool = false) -> DeviceEditor {
+        var signer: Signer = context.signer(owner, visitor.key)
+        signer.isConfirmed = acceptsDoubts
+        return DeviceEditor(signer, channel: .web)
     }
 }

@@ -173,13 +173,6 @@ enum DeviceFields {
         guard details != old else {
             throw problem("latitude", Phrase("Nothing would change. Enter a new value."))
         }
-        let isInside = Country.named(details.country)?.contains(
-            latitude: Int(details.latitudeE2), longitude: Int(details.longitudeE2))
-        if revision.latitude != nil || revision.longitude != nil, isInside == false,
-            values["accept"] != "yes"
-        {
-            throw problem("accept", Phrase("This position is outside the device’s country."))
-        }
         return details
     }
 

@@ -109,6 +109,8 @@ struct DevicePage: VisitorPage {
             return try await page(
                 text, values,
                 problems: [problem.column ?? form.mainField: problem.message.localized])
+        } catch let doubt as Unconfirmed {
+            return try await page(text, values, problems: ["accept": doubt.phrase.localized])
         } catch ClientFailure.refused(let reason) {
             if form == .meter, reason.code == .deviceAssigned {
                 return try await page(text, values, problems: ["at": AttestedMeter.need.localized])
@@ -124,7 +126,7 @@ struct DevicePage: VisitorPage {
         _ form: DeviceForms.Form, _ values: FormValues, _ model: DeviceModel
     ) async throws -> PortalAnswer? {
         let id = model.device.id
-        let editor = editor(for: model.device.owner)
+        let editor = editor(for: model.device.owner, acceptsDoubts: values["accept"] == "yes")
         switch form {
         case .meter:
             guard let hash = DeviceNaming.hash(ofMeter: values["meter"]) else {

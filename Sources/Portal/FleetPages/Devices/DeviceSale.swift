@@ -84,7 +84,8 @@ struct DeviceSale: VisitorPage {
         let time: HTML =
             start.map { tr("The sale takes effect on {time}.", ["time": HTML.time($0)]) }
             ?? tr("The sale takes effect at the moment when you confirm it.")
-        let sentence: HTML = .sentences([effect, time])
+        let warning: Phrase? = try await DeviceEditor.warning(beforeSelling: model.device, client)
+        let sentence: HTML = .sentences([effect, warning.map { HTML($0) } ?? .empty, time])
         // A name could match another account by the time of the confirmation.
         var fields: FormValues = values
         fields.set([buyer.description], as: "buyer")
@@ -99,12 +100,15 @@ struct DeviceSale: VisitorPage {
     static let takeOverName: String = "takeOver"
 
     static func takeOverForm(_ values: FormValues, _ problems: [String: String]) -> HTML {
-        let fields: [HTML.FormField] = [
+        var fields: [HTML.FormField] = [
             .init("sold", tr("The seller’s device"), hint: tr("Its number, such as D5.")),
             .init(
                 "ownName", tr("Device name"),
                 hint: tr("As in your files of readings. Never a person’s name or phone number.")),
         ]
+        if problems["accept"] != nil, values["do"] == takeOverName {
+            fields.append(DeviceFields.confirmation)
+        }
         let note: HTML = tr(
             "The seller first records the sale. You get a new device with the same details.")
         let form: HTML = .form(
@@ -116,37 +120,54 @@ struct DeviceSale: VisitorPage {
             .note(note) + form)
     }
 
-    /// - Returns: the notice, or the form with its problem.
-    func takeOver(_ values: FormValues) async throws -> FormState {
+    /// Asks for confirmation if an approval is at stake, and then registers the successor.
+    ///
+    /// - Parameter again: makes the page that shows a notice, or the form with its problem.
+    func takeOver(_ values: FormValues, again: (FormState) async throws -> PortalAnswer)
+        async throws -> PortalAnswer
+    {
         try require(.devices)
-        func problem(_ field: String, _ phrase: Phrase) -> FormState {
-            FormState(values: values, problems: [field: phrase.localized])
+        func problem(_ field: String, _ phrase: Phrase) async throws -> PortalAnswer {
+            try await again(FormState(values: values, problems: [field: phrase.localized]))
         }
         guard let id = DeviceID(argument: values["sold"].uppercased()),
             let sold = try await client.find(.device(id))
-        else { return problem("sold", Phrase("No device has this number.")) }
+        else { return try await problem("sold", Phrase("No device has this number.")) }
         guard let name = ExternalID(written: values["ownName"]) else {
-            return problem("ownName", Phrase("Use at most 64 letters, digits and hyphens."))
+            return try await problem(
+                "ownName", Phrase("Use at most 64 letters, digits and hyphens."))
+        }
+        if !ConfirmationPage.isConfirmed(values), sold.buyer == visitor.account,
+            sold.successor == nil,
+            let warning = try await DeviceEditor.warning(beforeSelling: sold, client)
+        {
+            return ConfirmationPage.page(
+                HTML(warning), values, to: .devices, tr("Take it over"), place: .devices)
         }
         do {
             let notice: HTML = try await once(values) {
-                try await register(after: sold, as: name, typed: values["ownName"])
+                try await register(after: sold, as: name, values)
             }
-            return FormState(notice: notice)
+            return try await again(FormState(notice: notice))
+        } catch let doubt as Unconfirmed {
+            return try await problem("accept", doubt.phrase)
         } catch ClientFailure.refused(let reason) {
             let isAboutName: Bool = reason.field?.contains("externalId") == true
-            return problem(isAboutName ? "ownName" : "sold", reason.phrase)
+            return try await problem(isAboutName ? "ownName" : "sold", reason.phrase)
         }
     }
 
-    private func register(after sold: V1.Device, as name: ExternalID, typed: String) async throws
-        -> HTML
+    private func register(after sold: V1.Device, as name: ExternalID, _ values: FormValues)
+        async throws -> HTML
     {
         let action: ProtoRegisterDevices = try DeviceEditor.succession(
             of: sold, named: name, by: visitor.account)
+        var buyer: Signer = signer
+        buyer.isConfirmed = values["accept"] == "yes"
+        let typed: String = values["ownName"]
         let receipt: FinalReceipt
         do {
-            receipt = try await signed(.registerDevices(action))
+            receipt = try await buyer.submit(.registerDevices(action), channel: .web)
         } catch let failure as ClientFailure where !failure.isRefusal {
             // The ledger may still record it.
             try await store.remember([(name, typed)], of: visitor.account)

@@ -67,9 +67,11 @@ struct DevicesPage: VisitorPage {
 
     func register(_ values: FormValues) async throws -> PortalAnswer {
         if values["do"] == DeviceSale.takeOverName {
-            let form: FormState = try await DeviceSale(visit: visit).takeOver(values)
-            return try await page(form.values, problems: form.problems, notice: form.notice)
+            return try await DeviceSale(visit: visit).takeOver(values) {
+                try await page($0.values, problems: $0.problems, notice: $0.notice)
+            }
         }
+        guard values["do"] != DeviceRegistrationView.editName else { return try await page(values) }
         let missing = ["deviceDescription", "offTaker"].filter { values[$0].isEmpty }
         guard missing.isEmpty else {
             let problems = missing.map { ($0, Phrase("Please choose.").localized) }
@@ -82,7 +84,11 @@ struct DevicesPage: VisitorPage {
             return try await page(
                 values, problems: [problem.column ?? "externalId": problem.message.localized])
         }
-        guard let outcome = try await submit(row, isConfirmed: values["accept"] == "yes") else {
+        let acceptsDoubts: Bool = values["accept"] == "yes"
+        let isPreview: Bool = !ConfirmationPage.isConfirmed(values)
+        guard
+            let outcome = try await submit(row, acceptsDoubts: acceptsDoubts, isPreview: isPreview)
+        else {
             return try await page(values)
         }
         if case .refused(let problem) = outcome.status {
@@ -92,22 +98,30 @@ struct DevicesPage: VisitorPage {
                 ? "accept" : isDate ? "commissioningDate" : ""
             return try await page(values, problems: [field: problem.localized])
         }
+        if isPreview, outcome.status != .known {
+            return .page(DeviceRegistrationView(row: row, values: values).page)
+        }
         try await rememberName(of: row)
         return try await page(
             notice: DevicesView.notice(
                 outcome, name: row.externalID.text, typed: values["externalId"]))
     }
 
-    private func submit(_ row: DeviceRow, isConfirmed: Bool) async throws -> DeviceOutcome? {
+    private func submit(_ row: DeviceRow, acceptsDoubts: Bool, isPreview: Bool) async throws
+        -> DeviceOutcome?
+    {
+        let sender: Signer =
+            isPreview
+            ? Signer(client: client, account: visitor.account, keys: [], path: "") : signer
         var outcome: DeviceOutcome?
         var importer = DeviceImport(
-            signer, channel: .web, acceptsDoubts: isConfirmed, updates: isConfirmed
+            sender, channel: .web, acceptsDoubts: acceptsDoubts, updates: acceptsDoubts
         ) {
             outcome = $0
         }
         do {
             try await importer.register([.success(row)])
-        } catch let failure as ClientFailure where !failure.isRefusal {
+        } catch let failure as ClientFailure where !failure.isRefusal && !isPreview {
             // The ledger may still record it.
             try await rememberName(of: row)
             throw failure

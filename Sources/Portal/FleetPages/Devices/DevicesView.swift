@@ -54,7 +54,7 @@ struct DevicesView {
                 \(fields)
                 """
         }
-        if problems["accept"] != nil {
+        if problems["accept"] != nil, values["do"] != DeviceSale.takeOverName {
             fields += FormValues().html([DeviceFields.confirmation], problems)
         }
         let owner = tr(

@@ -174,7 +174,8 @@ struct JobView {
                         {count} readings are issued once a reviewer \
                         <a>approves their devices</a>.
                         """,
-                    count: counts.waiting, link: .papers)
+                    count: counts.waiting, link: .papers),
+                tr("See <a>why energy waits</a>, and what you can do.", link: .overview.at("why")),
             ]
         }
         guard counts.recorded > counts.held + counts.unattested else { return [] }

@@ -42,7 +42,8 @@ extension PlatformRequest {
 
     func changeDevice() async throws -> PlatformJSON {
         let device: PlatformDevice = try await load(device(changedWith: .devices).id)
-        let signer: Signer = service.context.signer(device.owner, caller.key)
+        var signer: Signer = service.context.signer(device.owner, caller.key)
+        signer.isConfirmed = try query.flag("acceptdoubts")
         // Scripts send back all that they have read, so only differences count.
         let shown: PlatformFields = device.json.fields
         var changes: [String: String] = body.json.members.filter { $0.value != .null }
@@ -72,7 +73,11 @@ extension PlatformRequest {
             : .commitProfile(
                 .with { ($0.device, $0.root) = (device.record.id.rawValue, details.profileRoot) })
         try await KeptProfiles.keeping(profiles, signer) { kept in
-            _ = try await signer.submit(action, channel: .api)
+            do {
+                _ = try await signer.submit(action, channel: .api)
+            } catch let doubt as Unconfirmed {
+                throw ImportProblem(doubt.phrase, remedy: .acceptDoubts)
+            }
             try await client.upload(profiles, kept?.path)
         }
         return try await changed(device.record.id)

@@ -74,7 +74,11 @@ extension NoticeKind {
         case .sourceNewSites, .sourceUnknownDevices:
             Phrase("Register or link the devices, so that their energy is recorded.")
         case .deviceSold:
-            Phrase("Take the device over, so that you can record its energy.")
+            Phrase(
+                """
+                Take the device over, so that you can record its energy. An approval does not pass \
+                to you.
+                """)
         case .readingsHeld:
             Phrase(
                 "These readings earn no certificates until a reviewer releases them. Check them.")

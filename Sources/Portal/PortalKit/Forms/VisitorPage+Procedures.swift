@@ -165,6 +165,7 @@ extension Procedure {
             ?? .empty
         return switch self {
         case .approve: effects.map { (.sentences([HTML($0), reason]), tr("Yes, approve")) }
+        case .issue: effects.map { (HTML($0), tr("Yes, issue them")) }
         case .withdrawReadings: effects.map { (HTML($0), tr("Yes, withdraw them")) }
         case .changeSponsor: effects.map { (HTML($0), tr("Yes, change the sponsor")) }
         case .publishInspection: effects.map { (HTML($0), tr("Yes, publish it")) }

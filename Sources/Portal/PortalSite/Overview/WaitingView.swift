@@ -68,7 +68,28 @@ struct WaitingView {
             ), id: "why",
             .meter(parts) + "<ul class=\"reasons\">\(items)</ul>"
                 + .paragraph(tr("Waiting energy is safely recorded. You need not upload it again."))
-        )
+                + allowanceOffer(for: all))
+    }
+
+    /// The alternative to an approval. Empty unless it could help the user's own account.
+    private func allowanceOffer(for groups: [WaitingGroup]) -> HTML {
+        let lacksApproval: Bool = groups.map(\.group).contains {
+            $0.owner == model.account.id
+                && ($0.reason.needsPapers || [.question, .withReviewer].contains($0.reason))
+        }
+        guard lacksApproval, model.account.roles?.contains(.metering) == true,
+            let allowance = model.account.allowanceWattHours
+        else { return .empty }
+        let offer: HTML = tr(
+            """
+            If you cannot wait for the approval, up to {energy} kWh can be issued now, with the \
+            lowest grade for good.
+            """, ["energy": PhraseValue.number(allowance.thousandth)])
+        let fields: HTML =
+            HTML.formNumber + .hidden("do", Procedure.issue.rawValue)
+            + .hidden(RequestField.declared.rawValue, "yes")
+        return .paragraph(offer)
+            + .form(.overview, tr("Issue as Declared"), isPrimary: false, fields)
     }
 
     /// Explains the largest group, and gives the energy of each part.

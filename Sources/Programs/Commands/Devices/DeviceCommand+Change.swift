@@ -29,6 +29,8 @@ extension DeviceCommand {
                 """)
         var effective: LocalMoment?
         @OptionGroup var zone: TimeZoneOption
+        @Flag(help: "Change it even if it then looks implausible, or like another device.")
+        var acceptDoubts: Bool = false
 
         func run() async throws {
             guard changes.isGiven else {
@@ -42,9 +44,12 @@ extension DeviceCommand {
             {
                 try Question.show("\(warning)", isAnswered: false)
             }
-            try await signing.submit(.updateDevice(action)) { (event: V1.DeviceChanged) in
+            let receipt: FinalReceipt = try await signing.submit(
+                .updateDevice(action), acceptsDoubts: acceptDoubts)
+            let sentence: String = receipt.sentence { (event: V1.DeviceChanged) in
                 "\(id) changes from \(event.effective)"
             }
+            signing.report(receipt, sentence)
         }
     }
 

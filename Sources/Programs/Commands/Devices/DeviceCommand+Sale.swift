@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Intake
+import Localization
 import Primitives
 import Wire
 import Workflows
@@ -13,7 +14,8 @@ extension DeviceCommand {
             abstract: "Close a device that you have sold, and name its buyer.",
             discussion: """
                 You keep its energy until that moment, late readings and corrections included. The \
-                buyer continues with drec device take-over. Reservations do not pass to the buyer.
+                buyer continues with drec device take-over. The approval and reservations do not \
+                pass to the buyer.
                 Example: drec device sell D5 --to A7 --key developer.key --account A2
                 """)
 
@@ -28,9 +30,12 @@ extension DeviceCommand {
             let action: ProtoCloseDevice = DeviceEditor.sale(
                 of: id, to: to, from: effective?.timestamp)
             let buyer = try await signing.client.get(.account(to)).name
-            try question.ask(
+            let warning: Phrase? = try await DeviceEditor.warning(
+                beforeSelling: signing.client.get(.device(id)), signing.client)
+            try question.show(
                 "\(id) is closed permanently, and its later energy belongs to \(buyer). "
-                    + "Reservations do not pass to the buyer.", mustBeAnswered: false)
+                    + "Reservations do not pass to the buyer."
+                    + (warning.map { " \($0)" } ?? ""))
             try await signing.submit(.closeDevice(action)) { (event: V1.DeviceChanged) in
                 "\(id) is sold to \(to) from \(event.effective), without its reservations; "
                     + "the buyer runs drec device take-over \(id)"
@@ -44,7 +49,7 @@ extension DeviceCommand {
             abstract: "Register the successor of a device that was sold to you.",
             discussion: """
                 The new device has the same details and meter, and counts from the sale. \
-                Reservations and attested pools do not pass to you; drec pool open \
+                The approval, reservations and attested pools do not pass to you; drec pool open \
                 --successor reopens the facility.
                 Example: drec device take-over D5 --external-id ROOF-1 --key buyer.key --account A7
                 """)
@@ -53,6 +58,9 @@ extension DeviceCommand {
         @Argument(help: "The seller's device.") var id: DeviceID
         @Option(help: "Your own id of the device; the seller's number, such as D5, if omitted.")
         var externalId: String?
+        @Flag(help: "Take it over even if another device looks like the same plant.")
+        var acceptDoubts: Bool = false
+        @OptionGroup var question: Question
 
         func run() async throws {
             guard let name = ExternalID(written: externalId ?? "\(id)") else {
@@ -61,10 +69,18 @@ extension DeviceCommand {
             let sold = try await signing.client.get(.device(id))
             let action: ProtoRegisterDevices = try DeviceEditor.succession(
                 of: sold, named: name, by: signing.account())
-            try await signing.submit(.registerDevices(action)) { (event: V1.DevicesRegistered) in
-                "\(event.first) (\(name)) takes over from \(id) at \(sold.effective), "
-                    + "without its reservations"
+            let warning: Phrase? = try await DeviceEditor.warning(
+                beforeSelling: sold, signing.client)
+            if let warning { try question.show("\(warning)") }
+            let receipt: FinalReceipt = try await signing.submit(
+                .registerDevices(action), acceptsDoubts: acceptDoubts)
+            let sentence: String = receipt.sentence { (event: V1.DevicesRegistered) in
+                let next: String =
+                    "; send its papers with drec document send --devices \(event.first)"
+                return "\(event.first) (\(name)) takes over from \(id) at \(sold.effective), "
+                    + "without its reservations" + (warning == nil ? "" : next)
             }
+            signing.report(receipt, sentence)
         }
     }
 }

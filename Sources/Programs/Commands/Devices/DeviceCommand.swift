@@ -60,7 +60,8 @@ struct DeviceCommand: AsyncParsableCommand {
         @Option(help: "The numbers of those certificates, for the device's profile.")
         var deemedCertificates: String?
         @OptionGroup var zone: TimeZoneOption
-        @Flag(help: "Register it even if its data looks implausible.") var acceptDoubts = false
+        @Flag(help: "Register it even if it looks implausible, or like another device.")
+        var acceptDoubts = false
 
         func run() async throws {
             let connection: ProtoGridConnection? = try gridConnection.map {
@@ -85,7 +86,6 @@ struct DeviceCommand: AsyncParsableCommand {
             var importer = DeviceImport(
                 signer, channel: .cli, acceptsDoubts: acceptDoubts,
                 notify: printer.show)
-            importer.confirm = { try Question.show($0, isAnswered: false) }
             try await KeptProfiles.deliverEarlier(signer)
             try await importer.register([.success(row)])
             guard printer.finish() else { throw ExitCode(1) }
@@ -115,7 +115,7 @@ struct DeviceCommand: AsyncParsableCommand {
         @Option(help: "Sheet of a workbook; default the first visible one with a table.") var sheet:
             String?
         @Flag(help: "Change devices that differ from the file.") var update = false
-        @Flag(help: "Register devices even if their data looks implausible.")
+        @Flag(help: "Record devices even if they look implausible, or like others.")
         var acceptDoubts = false
 
         func run() async throws {

@@ -143,6 +143,20 @@ struct SigningOptions: ParsableArguments {
         }
     }
 
+    /// Submits a device's details, and stops at a doubt that the user has not accepted.
+    func submit(_ action: ProtoTransactionBody.OneOf_Action, acceptsDoubts: Bool) async throws
+        -> FinalReceipt
+    {
+        var signer: Signer = try signer()
+        signer.isConfirmed = acceptsDoubts
+        do {
+            return try await signer.submit(action)
+        } catch let doubt as Unconfirmed {
+            throw ClientFailure.refused(
+                doubt.phrase, advice: "If it is right, give --accept-doubts.")
+        }
+    }
+
     /// Runs work on a whole set. It asks no question halfway, but stops at a doubt.
     func withSigner(confirmed: Bool, _ work: (Signer) async throws -> Void) async throws {
         var signer = try signer()

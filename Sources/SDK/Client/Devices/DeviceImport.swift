@@ -23,8 +23,6 @@ package struct DeviceImport {
     let acceptsDoubts: Bool
     /// Whether devices that differ from the file are changed.
     let updates: Bool
-    /// Shows a doubt about a single device, and throws if the user does not want to go on.
-    package var confirm: ((String) throws -> Void)?
     private let notify: (DeviceOutcome) -> Void
     private var twins: DeviceTwins
     /// The first organisation of the platform that a row named.
@@ -40,7 +38,10 @@ package struct DeviceImport {
         _ signer: Signer, channel: ProtoChannel, acceptsDoubts: Bool = false,
         updates: Bool = false, notify: @escaping (DeviceOutcome) -> Void
     ) {
-        self.signer = signer
+        var confirmed: Signer = signer
+        // Rows are checked here, where a doubt about one does not stop the others.
+        confirmed.isConfirmed = true
+        self.signer = confirmed
         self.channel = channel
         self.acceptsDoubts = acceptsDoubts
         self.updates = updates
@@ -116,7 +117,6 @@ package struct DeviceImport {
     private mutating func candidate(_ row: DeviceRow) async throws -> Candidate? {
         let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
         if let device = try await device(row.externalID, hash) {
-            twins.exempt(device.id)
             try await compare(row, device)
             return nil
         }
@@ -147,33 +147,15 @@ package struct DeviceImport {
     private mutating func isDoubted(_ row: DeviceRow) async throws -> Bool {
         var doubts = row.doubts + [doubtOfOwner(row)].compactMap(\.self)
         let twin = try await twins.twin(of: row.details)
-        if let twin {
-            doubts.append(
-                Phrase(
-                    """
-                    {device} of {owner} has the same place, size and commissioning date: a device \
-                    is registered only once.
-                    """,
-                    ["device": twin.id.description, "owner": twin.owner.description]))
-        }
+        if let twin { doubts.append(twin.doubt) }
         let wasSold = twin?.isSold == true
         if wasSold { doubts.append(Phrase("It was sold, and its buyer can take it over.")) }
-        if twins.isRepeated(row.details) {
-            signer.client.note(
-                "line \(row.line), \(row.externalID): an earlier row has the same place, size and "
-                    + "commissioning date. Close one of them if they are one device.")
-        }
+        if doubts.isEmpty, let repeated = twins.claim(row.details, for: row) { doubts = [repeated] }
         guard !doubts.isEmpty else { return false }
-        let problem = ImportProblem(
-            Phrase(sentences: doubts), remedy: wasSold ? .takeOver : .acceptDoubts)
-        guard channel == .cli, !wasSold else {
-            refuse(row, problem)
-            return true
-        }
-        // A user who types in one device sees the doubt, and can still change it.
-        let question = "\(row.externalID): \(problem)"
-        if let confirm { try confirm(question) } else { signer.client.note(question) }
-        return false
+        refuse(
+            row,
+            ImportProblem(Phrase(sentences: doubts), remedy: wasSold ? .takeOver : .acceptDoubts))
+        return true
     }
 
     /// Every device goes to the signing account, whatever organisation its row names.
@@ -213,12 +195,26 @@ package struct DeviceImport {
             return notify(
                 DeviceOutcome(line: row.line, row: row, status: .known, device: device.id))
         }
-        guard updates else { return refuse(row, ImportProblem(comparison.phrase, remedy: .update)) }
+        let doubts: [Phrase] = acceptsDoubts ? [] : try await doubts(about: comparison, row)
+        guard updates, doubts.isEmpty else {
+            let message: Phrase = .init(sentences: [comparison.phrase] + doubts)
+            return refuse(row, ImportProblem(message, remedy: updates ? .acceptDoubts : .update))
+        }
         guard !isDryRun else {
             return notify(
                 DeviceOutcome(line: row.line, row: row, status: .updated, device: device.id))
         }
         changes.append((row, comparison))
+    }
+
+    private mutating func doubts(about change: DeviceComparison, _ row: DeviceRow) async throws
+        -> [Phrase]
+    {
+        guard let old = change.device.details else { return [] }
+        let new: ProtoDeviceDetails = change.update.details
+        let doubts: [Phrase] = try await twins.doubts(aboutChanging: old, to: new)
+        guard doubts.isEmpty, PlantLikeness(old) != PlantLikeness(new) else { return doubts }
+        return twins.claim(new, for: row).map { [$0] } ?? []
     }
 
     private mutating func submitChanges() async throws {

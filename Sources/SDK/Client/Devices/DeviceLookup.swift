@@ -1,6 +1,7 @@
 import Intake
 import LedgerSchema
 import Primitives
+import Wire
 
 /// Requests the devices and twins of a batch of rows together.
 struct DeviceLookup: Sendable {
@@ -31,7 +32,11 @@ struct DeviceLookup: Sendable {
         var likenesses: Set<PlantLikeness> = []
         for (name, hash, likeness) in rows {
             if let id = known[hash]?.id {
-                if let device = devices[id] { found.devices[name] = device }
+                guard let device = devices[id] else { continue }
+                found.devices[name] = device
+                if let likeness, likeness != device.details.flatMap(PlantLikeness.init) {
+                    likenesses.insert(likeness)
+                }
             } else {
                 found.devices[name] = .some(nil)
                 if let likeness { likenesses.insert(likeness) }

@@ -1,4 +1,6 @@
+import Intake
 import LedgerSchema
+import Localization
 import Primitives
 import Wire
 
@@ -10,6 +12,14 @@ struct DeviceTwins {
         let owner: AccountID
         let isActive: Bool
         let isSold: Bool
+
+        var doubt: Phrase {
+            Phrase(
+                """
+                {device} of {owner} has the same place, size and commissioning date: a device is \
+                registered only once.
+                """, ["device": id.description, "owner": owner.description])
+        }
     }
 
     private let client: NodeClient
@@ -18,11 +28,8 @@ struct DeviceTwins {
     private var twins: [PlantLikeness: Twin] = [:]
     /// The likenesses that were looked up. A set, since most of a million have no twin.
     private var checked: Set<PlantLikeness> = []
-    /// The number of rows of this import with each likeness.
-    private var rows: [PlantLikeness: Int] = [:]
-    /// Devices that rows of this import name. They are no twins, or a repeated import would refuse
-    /// rows that an uninterrupted one registers.
-    private var named: Set<DeviceID> = []
+    /// The first row of this import with each likeness, for plants from 10 kW up.
+    private var rows: [PlantLikeness: (line: Int, name: ExternalID)] = [:]
     /// The devices of the current batch's likenesses, so that its rows need no request.
     var prepared: [PlantLikeness: [Twin]] = [:]
 
@@ -31,31 +38,59 @@ struct DeviceTwins {
         self.owner = owner
     }
 
-    mutating func exempt(_ device: DeviceID) { named.insert(device) }
-
     func isChecked(_ likeness: PlantLikeness) -> Bool { checked.contains(likeness) }
 
-    /// Counts a row, and returns whether it is the second one of a plant from 10 kW up.
-    mutating func isRepeated(_ details: ProtoDeviceDetails) -> Bool {
+    /// Remembers a row that will be recorded, unless an earlier one describes the same plant.
+    ///
+    /// - Returns: the doubt about such a repetition.
+    mutating func claim(_ details: ProtoDeviceDetails, for row: DeviceRow) -> Phrase? {
         guard details.capacityWatts >= PlantLikeness.distinctWatts,
             let likeness = PlantLikeness(details)
-        else { return false }
-        rows[likeness, default: 0] += 1
-        return rows[likeness] == 2
+        else { return nil }
+        guard let first = rows[likeness], first.name != row.externalID else {
+            rows[likeness] = (row.line, row.externalID)
+            return nil
+        }
+        return Phrase(
+            """
+            Line {line} has the same place, size and commissioning date: a device is registered \
+            only once.
+            """, ["line": String(first.line)])
     }
 
-    /// Another account's active device of the same likeness; from 10 kW up any such device.
+    /// The registered device that these details may repeat.
     mutating func twin(of details: ProtoDeviceDetails) async throws -> Twin? {
         guard let likeness = PlantLikeness(details) else { return nil }
         if checked.contains(likeness) { return twins[likeness] }
-        let twin = try await devices(of: likeness).first { item in
-            guard !named.contains(item.id) else { return false }
-            return details.capacityWatts >= PlantLikeness.distinctWatts
-                || item.owner != owner && item.isActive
-        }
+        let twin: Twin? = try await devices(of: likeness).first { repeats($0, details) }
         checked.insert(likeness)
         twins[likeness] = twin
         return twin
+    }
+
+    /// The same for a take-over. The plant's earlier devices are closed, and the seller's others
+    /// were its neighbours all along.
+    func twin(of details: ProtoDeviceDetails, soldBy seller: AccountID) async throws -> Twin? {
+        guard let likeness = PlantLikeness(details) else { return nil }
+        return try await devices(of: likeness).first {
+            $0.isActive && $0.owner != seller && repeats($0, details)
+        }
+    }
+
+    /// The doubts that a change raises, without those that the device had before.
+    mutating func doubts(aboutChanging old: ProtoDeviceDetails, to new: ProtoDeviceDetails)
+        async throws -> [Phrase]
+    {
+        let doubts: [Phrase] = DeviceDoubts.doubts(aboutChanging: old, to: new)
+        guard PlantLikeness(old) != PlantLikeness(new), let twin = try await twin(of: new) else {
+            return doubts
+        }
+        return doubts + [twin.doubt]
+    }
+
+    /// From 10 kW up any device of the same likeness counts; below, only another owner's active one.
+    private func repeats(_ twin: Twin, _ details: ProtoDeviceDetails) -> Bool {
+        details.capacityWatts >= PlantLikeness.distinctWatts || twin.owner != owner && twin.isActive
     }
 
     private func devices(of likeness: PlantLikeness) async throws -> [Twin] {

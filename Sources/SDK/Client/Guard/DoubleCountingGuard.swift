@@ -29,7 +29,7 @@ struct DoubleCountingGuard {
         for submission in submissions {
             switch submission.action {
             case .assignDevices(let action): assignments.append(action)
-            case .anchorCertificates: others.append(submission)
+            case .anchorCertificates, .updateDevice, .registerDevices: others.append(submission)
             case .settleSale(let action) where action.step == .deliver: others.append(submission)
             default: if hasOldState { others.append(submission) }
             }
@@ -41,6 +41,8 @@ struct DoubleCountingGuard {
                 try await checkStanding(action)
                 try await checkNumbers(action)
             case .settleSale(let action): try await checkStanding(action)
+            case .updateDevice(let action): try await checkRevision(action)
+            case .registerDevices(let action): try await checkSuccessions(action)
             default: try await checkOldState(submission)
             }
         }

@@ -18,6 +18,17 @@ extension Business {
         return try await outcome(ofLatest: open.isEmpty ? nil : .closeDevice)
     }
 
+    /// Nil unless the request spends allowance.
+    func consequences(ofIssuing input: inout RequestReader) async throws -> Phrase? {
+        guard input.flag(.declared) == true else { return nil }
+        let allowance: UInt64 = try await client.get(.account(account)).allowanceWattHours ?? 0
+        return Phrase(
+            """
+            Up to {energy} kWh without an approval are issued now. They keep the lowest grade, \
+            Declared, even if their devices are approved later.
+            """, ["energy": PhraseValue.number(allowance.thousandth)])
+    }
+
     func issueAll(_ input: inout RequestReader) async throws -> Outcome {
         var issuer: Signer = signer
         issuer.usesAllowance = input.flag(.declared) ?? false

@@ -2,7 +2,7 @@ package import Client
 package import Foundation
 package import Intake
 import Ledger
-import Localization
+package import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
@@ -18,6 +18,20 @@ extension DeviceEditor {
         action.buyer = buyer.rawValue
         action.effective = start?.rawValue ?? 0
         return action
+    }
+
+    /// The warning that both parties get before they sign; nil if energy needs no approval, and
+    /// the device has none.
+    package static func warning(beforeSelling device: V1.Device, _ client: NodeClient) async throws
+        -> Phrase?
+    {
+        let hasApprovals: Bool = try await client.parametersInForce().approvalsFrom > 0
+        guard hasApprovals || device.coverage != nil else { return nil }
+        return Phrase(
+            """
+            An approval does not pass to the buyer. After taking the device over, the buyer sends \
+            its papers to a reviewer, and its energy waits for the new approval.
+            """)
     }
 
     /// The buyer's step, which registers a successor with the same details and meter.
