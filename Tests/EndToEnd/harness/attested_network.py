@@ -51,7 +51,7 @@ class AttestedNetwork(FieldAssertions):
         """Registers 150 kW in New Jersey; later options replace earlier ones."""
         return self.rows(
             "device", "register", "--external-id", name, "--capacity-kw", "150", "--country", "USA",
-            "--commissioned", "2020-01-01", "--latitude", "40", "--longitude", "-74", *more,
+            "--commissioned", "2020-01-01", "--latitude", "40", "--longitude", "-74", "--accept-doubts", *more,
             *(owner or self.owner))["registered"][0]["device"]
 
     def project(self, name, *more):

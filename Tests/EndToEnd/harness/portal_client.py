@@ -85,7 +85,8 @@ class PortalNetwork(RunningNetwork):
             self.drec("attestor", "allow", people[kind][0], *self.initiative)
         device = self.rows(
             "device", "register", "--external-id", "ROOF", "--capacity-kw", "150", "--country", "USA",
-            "--commissioned", "2020-01-01", "--latitude", "40", "--longitude", "-74", *account)["registered"][0]
+            "--commissioned", "2020-01-01", "--latitude", "40", "--longitude", "-74", "--accept-doubts",
+            *account)["registered"][0]
         opened = self.drec("pool", "open", "--programme", "3", "--region", "US-NJ", "--facility", "F-1", *account)
         project = opened.stdout.split()[0]
         self.drec("pool", "assign", project, "--devices", device["device"], "--from", "2023-01-01", *account)

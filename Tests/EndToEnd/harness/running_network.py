@@ -132,8 +132,8 @@ class RunningNetwork(FieldAssertions):
         rows = self.rows(
             "device", "register", "--external-id", external_id, "--capacity-kw", "20",
             "--country", "KEN", "--commissioned", "2021-03-01", "--latitude", "-1.28",
-            "--longitude", "36.82", "--device-type", "Rooftop Solar", "--off-taker", "School", *more,
-            *owner)
+            "--longitude", "36.82", "--device-type", "Rooftop Solar", "--off-taker", "School", "--accept-doubts",
+            *more, *owner)
         return rows["registered"][0]["device"]
 
     def assertConserved(self):

@@ -37,8 +37,8 @@ extension TestMember {
     ) async throws -> String {
         let output = try await drec(
             "device register --capacity-kw \(kilowatts) --country KEN --commissioned 2021-03-01 "
-                + "--latitude -1.28 --longitude 36.82 \(options)", ["--external-id", name],
-            as: owner)
+                + "--latitude -1.28 --longitude 36.82 --accept-doubts \(options)",
+            ["--external-id", name], as: owner)
         return String(try #require(output.firstMatch(of: /D\d+/)).output)
     }
 
