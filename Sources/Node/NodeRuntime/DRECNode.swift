@@ -48,12 +48,14 @@ package struct DRECNode: Sendable {
     ///   - audience: observers that profiles are given to, and whom an observer gets them from.
     ///   - checkpointFile: where the cosigned checkpoint is kept; nil keeps it in memory alone.
     ///   - peers: nil for a node that is its whole network.
+    ///   - restoreMarker: a file that a restore has left until the node knows of all erasures.
     /// - Throws: ``LostBlocks``, ``PeeringError``, ``StoreError``,
     ///   ``NodeError/unknownAuthority(_:known:)``.
     package init(
         genesis: GenesisDocument, store: ChainStore, profiles: ProfileStore,
         authority: Authority?, peers: PeerSettings? = nil, logKey: SigningKey? = nil,
-        checkpointFile: String? = nil, audience: ProfileAudience = ProfileAudience(),
+        checkpointFile: String? = nil, restoreMarker: String? = nil,
+        audience: ProfileAudience = ProfileAudience(),
         version: String, limits: NodeLimits = NodeLimits(), shares: ShareBook = ShareBook(),
         environment: NodeEnvironment, logger: Logger
     ) throws {
@@ -83,7 +85,8 @@ package struct DRECNode: Sendable {
             store: store, profiles: profiles, inbox: inbox, checked: checked, signers: signers,
             health: health, version: version, environment: environment, peering: peering,
             gate: ReadGate(limit: limits.reads), shelf: shelf, audience: audience,
-            admission: admission)
+            admission: admission, restoreGate: RestoreGate(marker: restoreMarker))
+        if peers == nil { gateway.restoreGate.open() }
         cosigner = LogCosigner(
             origin: Checkpoint.origin(name: genesis.name, network: genesis.hash), key: logKey,
             store: store, health: health, shelf: shelf, peering: peering, file: checkpointFile,
@@ -98,9 +101,10 @@ package struct DRECNode: Sendable {
                 exchange: exchange, questions: questions, backlog: mailbox.backlog,
                 peering: peering, audience: audience, pauseMilliseconds: pause, logger: logger)
         }
-        erasures = peering.map {
+        erasures = peering.map { [gateway] in
             ErasureFollower(
-                exchange: exchange, mailbox: mailbox, audience: audience, isTold: isTold,
+                gateway: gateway, exchange: exchange, mailbox: mailbox, audience: audience,
+                isTold: isTold,
                 peering: $0, pauseMilliseconds: pause, logger: logger)
         }
         driver = ReplicaDriver(

@@ -44,9 +44,13 @@ package struct DocumentStore: Sendable {
 
     private let queue: DatabaseQueue
     private let shares: ShareBook
+    private let erasures: ErasureList?
 
     /// - Throws: ``RegistryError``.
-    package init(path: String, shares: ShareBook = ShareBook()) throws {
+    package init(
+        path: String, shares: ShareBook = ShareBook(), erasures: ErasureList? = nil
+    ) throws {
+        self.erasures = erasures
         queue = try ProfileStore.open(path, DocumentSchema.migrator)
         self.shares = shares
     }
@@ -194,6 +198,8 @@ package struct DocumentStore: Sendable {
                     sql: "UPDATE document SET number = ?, entry = ? WHERE id = \(Self.id)",
                     arguments: [place.number, place.entry] + key.arguments)
             }
+            let entries: [String] = try erased.compactMap { try Self.entry(for: $0, db) }
+            if !entries.isEmpty { erasures?.add(entries) }
             for key in erased {
                 try db.execute(
                     sql: "DELETE FROM document WHERE id = \(Self.id)", arguments: key.arguments)

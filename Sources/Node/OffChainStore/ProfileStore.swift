@@ -10,11 +10,13 @@ package struct ProfileStore: Sendable {
     let queue: DatabaseQueue
     /// Profiles that are to be written.
     let waiting = WaitingProfiles()
+    private let erasures: ErasureList?
 
     /// Opens the file, and creates it where it is missing.
     ///
     /// - Throws: ``RegistryError``.
-    package init(path: String) throws {
+    package init(path: String, erasures: ErasureList? = nil) throws {
+        self.erasures = erasures
         queue = try ProfileStore.open(path, ProfileSchema.migrator)
     }
 
@@ -74,6 +76,7 @@ package struct ProfileStore: Sendable {
     /// a profile back.
     package func erase(_ orders: [Order]) async throws {
         guard !orders.isEmpty else { return }
+        erasures?.add(orders.map(Self.entry))
         try await write { db in
             for order in orders {
                 let root = Data(order.root.bytes)

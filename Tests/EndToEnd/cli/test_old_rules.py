@@ -60,7 +60,8 @@ class BeforeTheVoteTests(StoredNetwork):
         for query in (("device", "list"), ("lot", "list"), ("pending", "list"), ("recall", "list"), ("doubles",),
                       ("provenance", drecs, "--proof", self.path("old.json")),
                       ("verify", self.path("old.json"), "--genesis", self.path("net/genesis.json")),
-                      ("node", "backup", self.path("backup"), "--config", self.path("net/node-0/node.json"))):
+                      ("node", "backup", self.path("backup"), "--config", self.path("net/node-0/node.json"),
+                       "--keys", self.path("backup keys"))):
             self.drec(*query)
 
         self.drec("parameters", "set", "--rules", "10", *self.initiative,

@@ -96,7 +96,7 @@ class SourceTests(unittest.TestCase):
         portal, node = self.portal, self.portal.site.node
         site, source = self.linked(8)
         backup = os.path.join(portal.site.folder, "backup")
-        portal.drec("node", "backup", backup, "--config", node.configuration)
+        portal.drec("node", "backup", backup, "--config", node.configuration, "--keys", backup + "-keys")
         (saved,) = [folder for folder, _, names in os.walk(backup) if "portal.sqlite" in names]
         self.assertEqual(sorted(os.listdir(saved + "/connectors")), sorted(os.listdir(portal.folder)))
         self.pass_days(3, site)

@@ -160,7 +160,7 @@ struct ProfileExchangeTests {
             ([forged], true), ([from.erasure(of: root, by: "stranger")], false),
             ([from.erasure(of: from.other.root, by: "developer")], false), ([], false),
         ] as [([ProfileErasure], Bool)] {
-            let (new, wasForged) = try await to.exchange.take(orders)
+            let (new, wasForged) = try await to.exchange.take(orders, from: nil)
             #expect(new.isEmpty && wasForged == isForged)
         }
         #expect(try await to.exchange.answer(to: root) == .profile(to.profile))
@@ -168,11 +168,11 @@ struct ProfileExchangeTests {
         let told = try await from.exchange.orders(after: nil)
         #expect(told.orders == [good] && told.isEnd)
         #expect(try await from.exchange.orders(after: root).orders.isEmpty)
-        let (new, _) = try await to.exchange.take(told.orders)
+        let (new, _) = try await to.exchange.take(told.orders, from: nil)
         #expect(new == [good])
         #expect(try await to.profiles.profile(root: root) == nil)
         // Again, and a forged one of what is gone already: nothing to be done, nobody to blame.
-        let again = try await to.exchange.take([good, forged])
+        let again = try await to.exchange.take([good, forged], from: nil)
         #expect(again.new.isEmpty && !again.forged)
     }
 
@@ -202,6 +202,24 @@ struct ProfileExchangeTests {
         #expect(try await member.exchange.obeys(early))
     }
 
+    @Test("One authority cannot date a removed key's order, however often it sends it; two can")
+    func witnesses() async throws {
+        let member: Member = try .init()
+        try member.act(
+            .commitProfile(.with { $0.root = Data(member.other.root.bytes) }), by: "developer")
+        try await member.exchange.keep([member.profile, member.other])
+        let timely: ProfileErasure = member.erasure(of: member.other.root, by: "developer")
+        #expect(try await member.exchange.obeys(timely, from: "north"))
+        try member.act(Member.adding("heir", .admin), by: "developer", "heir")
+        let removed: [Data] = [Data(key("developer").publicKey.bytes)]
+        try member.act(.changeKeys(.with { $0.remove = removed }), by: "heir")
+
+        let late: ProfileErasure = member.erasure(of: member.profile.root, by: "developer")
+        for _ in 0..<3 { #expect(try await !member.exchange.obeys(late, from: "north")) }
+        #expect(try await member.profiles.profile(root: member.profile.root) != nil)
+        #expect(try await member.exchange.obeys(late, from: "south"))
+    }
+
     @Test("After the first search for missing profiles, only new entries are searched")
     func searching() async throws {
         let member = try Member()
@@ -224,7 +242,9 @@ extension ProfileExchange {
         return try ProfileMessage(answer: bytes, to: root)
     }
 
-    fileprivate func obeys(_ order: ProfileErasure) async throws -> Bool {
-        try await take([order]).new == [order]
+    fileprivate func obeys(_ order: ProfileErasure, from authority: String? = nil) async throws
+        -> Bool
+    {
+        try await take([order], from: authority.map { key($0).publicKey }).new == [order]
     }
 }

@@ -11,6 +11,7 @@ package struct DocumentService: Service, CustomStringConvertible {
     private static let concurrentResponses: Int = 16
     private static let concurrentDownloads: Int = 4
     private static let pause: Duration = .seconds(1)
+    private static let blockPause: Duration = .milliseconds(20)
     private static let sweepPause: Duration = .seconds(6 * 3_600)
 
     let vault: DocumentVault
@@ -35,6 +36,7 @@ package struct DocumentService: Service, CustomStringConvertible {
                 group.addTask { await repeating(every: Self.pause) { try await market.refresh() } }
                 group.addTask { await repeating(every: Self.pause) { try await copyPages() } }
                 group.addTask { await copyFiles() }
+                group.addTask { await followBlocks() }
                 group.addTask {
                     await repeating(every: Self.pause) { try await keeper.makeCopies() }
                 }
@@ -43,6 +45,20 @@ package struct DocumentService: Service, CustomStringConvertible {
                 }
                 group.addTask { await repeating(every: Self.sweepPause) { try await sweep() } }
             }
+        }
+        // The last blocks may have withdrawn a document, and the node may never start again.
+        try? await market.followDocuments()
+    }
+
+    /// Erases a document as soon as its withdrawal is final, so that the list of erasures has it
+    /// before the disk can be lost.
+    private func followBlocks() async {
+        while !Task.isCancelled {
+            let height: Height = vault.gateway.health.height
+            // The market's refresh repeats this, and logs a failure.
+            try? await market.followDocuments()
+            try? await Task.sleep(for: Self.blockPause)
+            _ = await vault.gateway.head(beyond: height, withinMilliseconds: 60_000)
         }
     }
 

@@ -106,6 +106,7 @@ struct DocumentVault: DocumentGateway {
     }
 
     func heldContents(of number: LogIndex) async throws -> Document? {
+        try await gateway.awaitErasures()
         guard let record: DocumentRecord = try await gateway.item(number.rawValue),
             !record.value.isErased(at: gateway.now)
         else { return nil }
@@ -169,6 +170,7 @@ struct DocumentVault: DocumentGateway {
     func readable(
         _ number: LogIndex, _ authorization: String?, at requester: Digest? = nil
     ) async throws -> DocumentRecord {
+        try await gateway.awaitErasures()
         guard let record: DocumentRecord = try await gateway.item(number.rawValue) else {
             throw DocumentError.unknown
         }

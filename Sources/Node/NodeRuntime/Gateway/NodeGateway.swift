@@ -27,6 +27,7 @@ package struct NodeGateway: LedgerGateway {
     let shelf: CosignatureShelf
     let audience: ProfileAudience
     let admission: Admission
+    let restoreGate: RestoreGate
     let samples: SampleCache = SampleCache()
     package var documents: (any DocumentGateway)?
     package var market: (any MarketGateway)?
@@ -122,6 +123,7 @@ package struct NodeGateway: LedgerGateway {
                 "the signature does not match, or its time is more than "
                     + "\(ProfileRequest.validitySeconds) s away from the node's")
         }
+        try await awaitErasures()
         let isPermitted = try await read { access in
             try access.mayRead(profile: request.root, key: request.key)
         }

@@ -15,6 +15,7 @@ extension Marketplace: MarketGateway {
     }
 
     func search(_ query: MarketQuery) async throws -> MarketResults {
+        try await vault.gateway.awaitErasures()
         try await followDocuments()
         if !hasRefreshed || isSmall {
             try await refresh()
@@ -47,6 +48,7 @@ extension Marketplace: MarketGateway {
     }
 
     func page(_ number: LogIndex) async throws -> MarketListing? {
+        try await vault.gateway.awaitErasures()
         try await followDocuments()
         guard let record: DocumentRecord = try await vault.gateway.item(number.rawValue),
             pages[record.author]?[number] != nil
@@ -56,6 +58,8 @@ extension Marketplace: MarketGateway {
     }
 
     func pages(of devices: [DeviceRecord]) async throws -> [DeviceID: MarketListing.Page] {
+        // A device's own page can be shown without its project.
+        guard vault.gateway.restoreGate.isOpen else { return [:] }
         try await followDocuments()
         var found: [DeviceID: MarketListing.Page] = [:]
         for (owner, own) in Dictionary(grouping: devices, by: \.value.owner) {

@@ -2,6 +2,7 @@ import Foundation
 import Ledger
 import Metrics
 import Primitives
+import Synchronization
 
 /// Orders to erase and questions for them, on their way from the connections; bounded.
 final class ErasureMailbox: Sendable {
@@ -19,6 +20,8 @@ final class ErasureMailbox: Sendable {
     /// Questions of this node for others' orders.
     let questions = ProfileQuestions()
     let backlog: ErasureBacklog = .init()
+    /// The latest question of each own observer that a restored node cannot answer yet.
+    let postponed: Mutex<[PublicKey: Input]> = .init([:])
 
     init() {
         (inputs, continuation) = AsyncStream.makeStream(

@@ -13,6 +13,7 @@ package struct ProfileExchange: Sendable {
     private let network: Digest
     private let store: ChainStore
     private let profiles: ProfileStore
+    private let witnesses: ErasureWitnesses = .init()
 
     package init(network: Digest, store: ChainStore, profiles: ProfileStore) {
         self.network = network
@@ -47,23 +48,37 @@ package struct ProfileExchange: Sendable {
     /// An order that the chain does not bear out, as far as this node has it, is left alone: it is
     /// asked for again.
     ///
+    /// - Parameter authority: the TLS key of the other member that holds the orders; nil if they
+    ///   come from another node of this member, which has checked their date.
     /// - Returns: those that are new here and were obeyed, and whether one was signed by nobody.
     /// - Throws: ``OffChainStore/RegistryError``, ``Store/StoreError``.
     package func take(
-        _ orders: [ProfileErasure]
+        _ orders: [ProfileErasure], from authority: PublicKey?
     ) async throws -> (new: [ProfileErasure], forged: Bool) {
         let unknown = Set(try await profiles.unordered(among: orders.map(\.root)))
         let signed = orders.filter { unknown.contains($0.root) && $0.isSigned(for: network) }
         let forged = signed.count < orders.count(where: { unknown.contains($0.root) })
         var new: [ProfileErasure] = []
         for (key, own) in Dictionary(grouping: signed, by: \.key) {
-            let erasable: Set<Digest> = try await store.read {
-                try $0.profiles(among: own.map(\.root), erasableBy: key)
+            let (erasable, isRemoved): (Set<Digest>, Bool) = try await store.read {
+                (
+                    try $0.profiles(among: own.map(\.root), erasableBy: key),
+                    try $0.message(ProtoKeyValue.self, for: .key(key))?.removedAt != 0
+                )
             }
-            new += own.filter { erasable.contains($0.root) }
+            let count: Int = try await authorityCount()
+            new += own.filter { order in
+                guard erasable.contains(order.root) else { return false }
+                guard isRemoved, let authority else { return true }
+                return witnesses.add(authority, for: order.root, authorities: count)
+            }
         }
         if !new.isEmpty { try await profiles.erase(new.map { ProfileStore.Order($0) }) }
         return (new, forged)
+    }
+
+    func authorityCount() async throws -> Int {
+        try await store.read { try $0.latestAuthorities().members.count }
     }
 
     /// Whether some orders were not obeyed here.

@@ -16,8 +16,8 @@ extension ChainAccess {
 
     /// Those of some profiles for which a key's order counts when a peer relays it.
     ///
-    /// An order has no time, and must outlast its key. So a removed key still counts, except for
-    /// profiles that were committed after its removal.
+    /// An order must outlast its key. So a removed key still counts, except for profiles that were
+    /// committed after its removal. The caller must establish that the order is older than that.
     package func profiles(among roots: [Digest], erasableBy key: PublicKey) throws -> Set<Digest> {
         guard let value = try message(ProtoKeyValue.self, for: .key(key)),
             !KeyRoles(rawValue: value.roles).isDisjoint(with: ChainAccess.roles)

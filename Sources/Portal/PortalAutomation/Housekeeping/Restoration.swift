@@ -42,6 +42,7 @@ package final class Restoration: Routine {
     package let schedule: Schedule = Schedule("housekeeping", step: "restore", every: .seconds(60))
     private let authenticator: Authenticator
     private let connections: ConnectionService
+    private let erasures: FollowErasures
     private let node: HostNode
     private let note: Mutex<RestoreNote?>
     private let lock: AsyncLock = AsyncLock()
@@ -49,7 +50,11 @@ package final class Restoration: Routine {
     private var context: PortalContext { authenticator.context }
     private var store: PortalStore { context.store }
 
-    init(_ authenticator: Authenticator, _ connections: ConnectionService, _ node: HostNode) {
+    init(
+        _ authenticator: Authenticator, _ connections: ConnectionService,
+        _ erasures: FollowErasures, _ node: HostNode
+    ) {
+        self.erasures = erasures
         self.authenticator = authenticator
         self.connections = connections
         self.node = node
@@ -78,6 +83,7 @@ package final class Restoration: Routine {
         try await lock.run {
             guard let found = note.withLock({ $0 }) else { return }
             try await begin()
+            try await erasures.run(at: context.clock.now)
             if !found.isLedgerComplete {
                 try await connections.stopInboxes(
                     because: Phrase("The portal was restored from a backup. Replace the secret."))

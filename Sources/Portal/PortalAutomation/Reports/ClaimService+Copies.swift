@@ -42,6 +42,7 @@ extension ClaimService {
         if try !claim.files(ClaimFolder.keptPrefix).isEmpty {
             try await business(claim.account, key).eraseCopies(ofClaim: claim.id)
         }
+        try await context.store.listErasure(StoredClaim.erasureKind, id: claim.name)
         try claim.delete()
     }
 }

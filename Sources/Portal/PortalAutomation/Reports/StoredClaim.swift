@@ -27,13 +27,15 @@ package struct StoredClaim: Codable, Sendable {
 
     package static let limit: Int = 100
     private static let recordName: String = "record.json"
+    /// In the list of erasures, a claim's id is the prefix of its files.
+    static let erasureKind: String = "claim"
 
     let account: AccountID
     package let id: String
     private let directory: String
     package var record: Record
 
-    private var name: String { "claim-\(account)-\(id)." }
+    var name: String { "claim-\(account)-\(id)." }
     package var folder: ClaimFolder { ClaimFolder(prefix: "\(directory)/\(name)") }
     package var path: PortalURL { .report(id) }
     /// The latest consumption file. The claim has the sites of all earlier ones.

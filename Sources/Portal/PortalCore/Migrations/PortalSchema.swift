@@ -99,5 +99,8 @@ package enum PortalSchema {
         migrator.registerMigration("24: orders redeem energy of their own year") { db in
             for change in orderYearChanges { try db.execute(sql: change) }
         }
+        migrator.registerMigration("25: listed erasures") { db in
+            try db.execute(sql: ErasureRule.table)
+        }
     }
 }

@@ -74,6 +74,7 @@ package final class JobService: Sendable {
     }
 
     package func discard(_ id: Int64) async throws {
+        try await context.store.listErasure(ofJob: id)
         try await context.store.forget(job: id)
         files.remove(job: id)
     }

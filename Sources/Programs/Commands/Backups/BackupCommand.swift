@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Foundation
+import OffChainStore
 import Primitives
 
 struct BackupCommand: AsyncParsableCommand {
@@ -8,15 +9,18 @@ struct BackupCommand: AsyncParsableCommand {
         commandName: "backup",
         abstract: "Make and check a backup of a running or stopped node.",
         discussion: """
-            The backup has the chain, the profiles, the portal, webhooks and settings, but no key \
-            that signs or decrypts. Keys go into the directory of --keys, which is needed for a \
-            restore. Store the two in different places.
+            The backup has the chain, profiles, documents, the portal, webhooks and settings. Keys \
+            go into the directory of --keys; store the two in different places. It succeeds only \
+            if drec node restore accepts it with the node's present keys. A damaged file is left \
+            out: the rest is saved, no older backup is deleted, and the exit code is 2.
+
+            The node lists later erasures in .erasures beside the backup, for a restore to repeat.
 
             Example: drec node backup backups/monday --config node-0/node.json --keys node-keys
             """)
     @Argument(help: "A new or empty directory.") var directory: String
     @Option(help: "Configuration file, JSON.") var config: String
-    @Option(help: "Also copy the node's keys into this directory, which backups can share.")
+    @Option(help: "The directory for the keys. Needed the first time, and after a key has changed.")
     var keys: String?
     @Option(help: "Keep this many of the node's backups in the parent directory; delete the rest.")
     var keep: Int?
@@ -36,11 +40,17 @@ struct BackupCommand: AsyncParsableCommand {
                     "--keys: name a directory outside the backup, and not above it")
             }
         }
+        guard URL(filePath: target).lastPathComponent != ErasureFile.folderName else {
+            throw ValidationError("\(ErasureFile.folderName) is not a name for a backup")
+        }
         var backup = try NodeBackup(settingsFile: config, to: target)
+        let folder: NewDirectory = .init(directory, for: .backup)
         let manifest: BackupManifest
+        let check: BackupCheck
         do {
-            manifest = try await NewDirectory(directory, for: .backup).fill {
-                try await backup.write(keys: keys, replaying: replay)
+            (manifest, check) = try await folder.fill {
+                let written = try await backup.write(keys: keys, replaying: replay)
+                return (written, try self.check(target, of: backup.data))
             }
         } catch {
             let problem: String =
@@ -48,11 +58,11 @@ struct BackupCommand: AsyncParsableCommand {
             LastBackup.note(problems: [problem.singleLine], in: backup.data)
             throw error
         }
-        LastBackup.note(problems: manifest.problems ?? [], in: backup.data)
-        if json { Output.json(manifest.json) } else { describe(manifest) }
-        if let problems = manifest.problems {
-            throw ClientFailure.failed(
-                "\(problems.joined(separator: "; ")). The rest is saved. Keep your older backups")
+        LastBackup.note(problems: check.problems, in: backup.data)
+        describe(manifest, check, saved: LastBackup(in: backup.data)?.keys)
+        guard check.problems.isEmpty else {
+            if !check.absentKeys.isEmpty { try folder.reopen() }
+            throw failure(of: check)
         }
         guard let keep else { return }
         for path in try OldBackups.delete(beside: target, manifest, keeping: keep) where !json {
@@ -60,13 +70,36 @@ struct BackupCommand: AsyncParsableCommand {
         }
     }
 
-    private func describe(_ manifest: BackupManifest) {
+    /// Reads the backup as a restore does, and records which keys are saved.
+    private func check(_ target: String, of data: String) throws -> BackupCheck {
+        let manifest: BackupManifest = try .load(from: target)
+        guard let keys else {
+            return try BackupCheck(manifest, in: target, keys: .init(LastBackup(in: data)?.keys))
+        }
+        let saved: LastBackup.SavedKeys = .init(manifest, in: keys)
+        LastBackup.update(in: data) { $0.keys = saved }
+        return try BackupCheck(manifest, in: target, keys: .directory(keys))
+    }
+
+    private func failure(of check: BackupCheck) -> ClientFailure {
+        let advice: String =
+            check.absentKeys.isEmpty
+            ? "The rest is saved. Repair the file: read 'drec help troubleshooting'"
+            : "A restore needs them, so run this command again with --keys DIRECTORY"
+        return .failed("\(check.problems.joined(separator: "; ")). \(advice)")
+    }
+
+    private func describe(
+        _ manifest: BackupManifest, _ check: BackupCheck, saved: LastBackup.SavedKeys?
+    ) {
+        guard !json else { return Output.json(manifest.json(problems: check.problems)) }
         Output.line(
             "\(directory): \(manifest.files.count.counted("file")) through block "
-                + "\(manifest.height), \(manifest.problems == nil ? "checked" : "with damage")")
-        let names = manifest.keys.map(\.path).joined(separator: ", ")
+                + "\(manifest.height), \(check.problems.isEmpty ? "checked" : "incomplete")")
+        guard check.absentKeys.isEmpty, let place = keys ?? saved?.directory else { return }
+        let names: String = manifest.keys.map(\.path).joined(separator: ", ")
         Output.line(
-            keys.map { "\($0): \(names). Store it apart from the backup" }
-                ?? "not included: \(names). Copy them with --keys, again whenever one changes")
+            "\(place): \(names)\(keys == nil ? ", saved earlier" : ""). Store it apart from the backup"
+        )
     }
 }

@@ -14,6 +14,14 @@ struct BackupManifest: Codable {
 
         /// A key's name among the keys of a backup. A replaced key gets another one.
         var keyName: String { "\(sha256.prefix(16))-\(path.split(separator: "/").last ?? "")" }
+
+        func matches(_ copy: String) -> Bool { (try? BackupFile.read(copy)) == sha256 }
+    }
+
+    /// A file that was damaged or missing at the node, and is not in the backup.
+    struct Gap: Codable {
+        let path: String
+        var setting: String?
     }
 
     static let name = "backup.json"
@@ -30,6 +38,9 @@ struct BackupManifest: Codable {
     let keys: [File]
     /// The damage that the backup has found; nil if there was none.
     let problems: [String]?
+    let missing: [Gap]?
+    /// The directories in which the node continues its list of erasures.
+    let folders: [String]?
 
     static func load(from backup: String) throws -> BackupManifest {
         let path = "\(backup)/\(name)"
@@ -40,6 +51,7 @@ struct BackupManifest: Codable {
         let bytes = Data(try KeyFile.readFile(path, limit: 64 * 1_024 * 1_024))
         guard let manifest = try? JSONDecoder().decode(BackupManifest.self, from: bytes),
             manifest.format == currentFormat,
+            (manifest.missing ?? []).allSatisfy({ !$0.path.split(separator: "/").contains("..") }),
             (manifest.files + manifest.keys).allSatisfy({
                 !$0.path.split(separator: "/").contains("..") && !$0.sha256.contains("/")
             })
@@ -55,12 +67,12 @@ struct BackupManifest: Codable {
 
     var hasPortal: Bool { files.contains { $0.path == "portal/portal.sqlite" } }
 
-    var json: CanonicalJSON {
+    func json(problems: [String]) -> CanonicalJSON {
         [
             "time": .string(time), "network": .string(network), "height": .unsigned(height),
             "files": .array(files.map { .string($0.path) }),
             "keys": .array(keys.map { .string($0.path) }),
-            "problems": .array((problems ?? []).map { .string($0) }),
+            "problems": .array(problems.map { .string($0) }),
         ]
     }
 }

@@ -8,7 +8,36 @@ enum DatabaseCopy {
     private static let busyMilliseconds: Int32 = 60_000
 
     /// Writes one consistent state of a database to a new private file, and checks that file.
-    static func make(of source: String, at target: String) throws {
+    ///
+    /// - Returns: the source's fault; nil if the copy is good.
+    /// - Throws: if the source is intact, and the copy cannot be written.
+    static func make(of source: String, at target: String) throws -> String? {
+        guard FileManager.default.fileExists(atPath: source) else { return "it is missing" }
+        // SQLite takes an empty file for a new database. A sender's file starts like that.
+        if !source.contains(SentReadings.marker),
+            (try? run("SELECT name FROM sqlite_master", on: source) == nil) == true
+        {
+            return "it is empty"
+        }
+        do {
+            try copy(source, to: target)
+            guard let fault = try firstFault(of: target) else { return nil }
+            throw ClientFailure.failed("the copy of \(source) is damaged: \(fault)")
+        } catch let failure {
+            let fault: String?
+            do { fault = try firstFault(of: source) } catch { return "\(error)" }
+            guard let fault else { throw failure }
+            return fault
+        }
+    }
+
+    /// The network that a chain's file names; nil if it cannot be read.
+    static func network(ofChain path: String) -> Digest? {
+        let sql: String = "SELECT lower(hex(value)) FROM meta WHERE name = 'network'"
+        return (try? run(sql, on: path)).flatMap { Digest(hex: $0) }
+    }
+
+    private static func copy(_ source: String, to target: String) throws {
         let file = try BackupFile.create(target)
         if source.hasSuffix("/documents.sqlite") {
             try copyInSteps(source, to: target)
@@ -16,12 +45,14 @@ enum DatabaseCopy {
             _ = try run("VACUUM INTO '\(target.escaping(["'": "''"]))'", on: source)
         }
         try file.synchronize()
-        let fault = try run("PRAGMA integrity_check(\(Int32.max))", on: target) { line in
+    }
+
+    private static func firstFault(of path: String) throws -> String? {
+        try run("PRAGMA integrity_check(\(Int32.max))", on: path) { line in
             // SQLite 3.40 reports NULL in every row of a table whose key is not its first
             // columns. Released files have one such table.
             line != "ok" && !line.hasPrefix("NULL value in withdrawn.")
         }
-        if let fault { throw ClientFailure.failed("the copy of \(source) is damaged: \(fault)") }
     }
 
     /// A reader blocks the writers of a file without a write-ahead log, and this one may be large.
@@ -93,6 +124,6 @@ enum DatabaseCopy {
             if status == SQLITE_DONE { return nil }
         }
         throw ClientFailure.failed(
-            "cannot back up \(path): \(String(cString: sqlite3_errmsg(database)))")
+            "SQLite reports \"\(String(cString: sqlite3_errmsg(database)))\" for \(path)")
     }
 }

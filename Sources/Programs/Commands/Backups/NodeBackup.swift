@@ -7,75 +7,147 @@ import PortalImports
 import Primitives
 import Store
 
-/// Copies everything that a node needs to come back, while it runs or is stopped.
+/// Copies everything that a node needs to come back, while it runs or is stopped. A damaged file
+/// is left out and named, and never keeps another one from being saved.
 struct NodeBackup {
     /// Files in the portal's folder that are databases, secret or temporary.
     private static let skippedPrefixes = ["portal."] + UploadFiles.temporaryPrefixes
 
-    private let configuration: NodeConfiguration
-    private let settingsFile: String
+    private let settings: BackupSettings
     private let target: String
     private var files: [String: BackupManifest.File] = [:]
     /// Their hashes are taken after the checks, which may write to them.
     private var databases: [String] = []
-    /// Damage that does not keep the rest from being saved.
+    private var missing: [BackupManifest.Gap] = []
     private var problems: [String] = []
 
+    private var configuration: NodeConfiguration { settings.configuration }
     var data: String { configuration.data }
 
     init(settingsFile: String, to target: String) throws {
-        configuration = try NodeConfiguration.asStarted(settingsFile)
-        self.settingsFile = settingsFile
+        settings = try BackupSettings(settingsFile)
         self.target = target
     }
 
     /// The order matters. The portal's file is older than the chain, so it claims no work that the
     /// chain lacks. The registry is newer, so it has every profile that the chain names.
     ///
-    /// - Parameter keys: the directory for the keys; nil leaves them out.
-    mutating func write(keys: String?, replaying: Bool) async throws -> BackupManifest {
+    /// - Parameter directory: the directory for the keys; nil leaves them out.
+    mutating func write(keys directory: String?, replaying: Bool) async throws -> BackupManifest {
         try copySettings()
         try copyLooseFiles()
-        try copyUnlessDamaged("portal/portal.sqlite")
+        if FileWatch.expects("portal/portal.sqlite", in: data) {
+            try copyDatabase("portal/portal.sqlite")
+        }
         // An old copy has a sender's next delta refused. Without one it could be squeezed.
         let sent = names(in: "portal").filter {
             $0.contains(SentReadings.marker) && !$0.hasSuffix("-journal")
         }.map { "portal/\($0)" }
         for path in sent { try copyDatabase(path) }
-        try copyEssential("chain.sqlite")
+        try copyDatabase("chain.sqlite")
         // Uploads and profiles that have come since the first pass.
         try copyLooseFiles()
-        try copyEssential("registry.sqlite")
-        try copyUnlessDamaged("documents.sqlite")
-        let genesis = try GenesisFile.load(configuration.genesis)
-        let chain = try ChainStore(path: NodeFiles.chain(target), genesis: genesis, creating: false)
-        let head = try chain.load().head
-        let authorities = try chain.authorities()
-        try chain.close()
-        try await checkDocuments(network: genesis.hash)
-        if replaying { try await replay() }
+        for path in ["registry.sqlite", "documents.sqlite"] where FileWatch.expects(path, in: data)
+        {
+            try copyDatabase(path)
+        }
+        let chain: ChainSummary = try checkChain()
+        if let network = chain.network {
+            await checkDocuments(network: network)
+            try copyErasures(network: network)
+        }
+        if replaying, problems.isEmpty { await replay() }
         for path in databases {
             files[path] = .init(path: path, sha256: try BackupFile.read("\(target)/\(path)"))
         }
+        let keys: NodeKeys = .init(configuration, saved: LastBackup(in: data)?.keys?.files ?? [])
+        if let directory { try keys.save(to: directory) }
+        problems += keys.problems
+        missing += keys.missing
         let manifest = BackupManifest(
             version: ProgramVersion.number, time: SystemClock.now.description,
-            network: genesis.hash.hex, height: head.height.rawValue,
-            authorities: authorities.members.count,
-            files: files.values.sorted { $0.path < $1.path }, keys: try copyKeys(to: keys),
-            problems: problems.isEmpty ? nil : problems)
+            network: chain.network?.hex ?? "", height: chain.height, authorities: chain.authorities,
+            files: files.values.sorted { $0.path < $1.path }, keys: keys.files,
+            problems: problems.isEmpty ? nil : problems, missing: missing.isEmpty ? nil : missing,
+            folders: [data] + (LastBackup(in: data)?.folders ?? []))
         try manifest.write(to: target)
         return manifest
     }
 
-    private func replay() async throws {
+    private mutating func leaveOut(_ path: String, setting: String? = nil, because fault: String) {
+        for suffix in ["", "-journal", "-wal", "-shm"] { unlink("\(target)/\(path)\(suffix)") }
+        files[path] = nil
+        databases.removeAll { $0 == path }
+        missing.append(.init(path: path, setting: setting))
+        problems.append("\(path) is damaged and was left out (\(fault))".singleLine)
+    }
+
+    // MARK: Checks
+
+    /// The part of the manifest that describes the chain.
+    private struct ChainSummary {
+        var network: Digest?
+        var height: UInt64 = 0
+        var authorities: Int = 1
+    }
+
+    private mutating func checkChain() throws -> ChainSummary {
+        let path: String = NodeFiles.chain(target)
+        let stored: Digest? = DatabaseCopy.network(ofChain: path)
+        guard files["genesis.json"] != nil else { return ChainSummary(network: stored) }
+        let genesis: GenesisDocument = try GenesisFile.load("\(target)/genesis.json")
+        if let stored, stored != genesis.hash {
+            leaveOut("genesis.json", setting: "genesis", because: "the chain is of another network")
+            return ChainSummary(network: stored)
+        }
+        var summary: ChainSummary = .init(
+            network: genesis.hash, authorities: genesis.authorities.count)
+        guard databases.contains("chain.sqlite") else { return summary }
+        do {
+            let chain: ChainStore = try .init(path: path, genesis: genesis, creating: false)
+            defer { try? chain.close() }
+            summary.authorities = try chain.authorities().members.count
+            summary.height = try chain.load().head.height.rawValue
+            try chain.close()
+        } catch let error as StoreError where error.disposition == .retry || error == .newer {
+            throw error
+        } catch {
+            leaveOut("chain.sqlite", because: "\(error)")
+        }
+        return summary
+    }
+
+    private mutating func checkDocuments(network: Digest) async {
+        guard databases.contains("documents.sqlite") else { return }
+        let damaged: [UInt64]
+        do {
+            let store: DocumentStore = try DocumentStore(path: NodeFiles.documents(target))
+            damaged = try await store.damagedDocuments(network: network)
+            try store.close()
+        } catch {
+            return leaveOut("documents.sqlite", because: "\(error)")
+        }
+        unlink(NodeFiles.documents(target) + "-journal")
+        guard let first = damaged.first else { return }
+        problems.append(
+            "documents.sqlite has \(damaged.count.counted("damaged document")), such as \(first)")
+    }
+
+    private mutating func replay() async {
         var copy = configuration
         copy.data = target
-        try await Output.$redirection.withValue(.init { _, _ in }) {
-            try await ChainInspector(configuration: copy, isJSON: false)
-                .run(replay: true, rebuild: false)
+        do {
+            try await Output.$redirection.withValue(.init { _, _ in }) {
+                try await ChainInspector(configuration: copy, isJSON: false)
+                    .run(replay: true, rebuild: false)
+            }
+        } catch {
+            problems.append("chain.sqlite fails its replay (\(error))".singleLine)
         }
         unlink("\(target)/lock")
     }
+
+    // MARK: Copies
 
     private func exists(_ path: String) -> Bool {
         FileManager.default.fileExists(atPath: "\(data)/\(path)")
@@ -85,61 +157,42 @@ struct NodeBackup {
         (try? FileManager.default.contentsOfDirectory(atPath: "\(data)/\(folder)")) ?? []
     }
 
+    /// - Throws: only if the backup cannot be written.
     private mutating func copy(_ source: String, as path: String, setting: String? = nil) throws {
+        do { try NodeFile.check(source, as: path) } catch {
+            let isDeleted: Bool = setting == nil && !exists(path)
+            if !isDeleted { leaveOut(path, setting: setting, because: "\(error)") }
+            return
+        }
         let hash = try BackupFile.read(source, copyingTo: "\(target)/\(path)")
         files[path] = BackupManifest.File(path: path, sha256: hash, setting: setting)
     }
 
+    /// - Throws: only if the backup cannot be written.
     private mutating func copyDatabase(_ path: String) throws {
-        try DatabaseCopy.make(of: "\(data)/\(path)", at: "\(target)/\(path)")
-        databases.append(path)
-    }
-
-    /// A backup without this file could not be restored.
-    private mutating func copyEssential(_ path: String) throws {
-        do { try copyDatabase(path) } catch {
-            guard let fault = DatabaseCopy.damage(of: "\(data)/\(path)") else { throw error }
-            throw ClientFailure.failed(
-                "\(path) is damaged (\(fault)), so nothing was saved: "
-                    + "read 'drec help troubleshooting'")
+        if let fault = try DatabaseCopy.make(of: "\(data)/\(path)", at: "\(target)/\(path)") {
+            leaveOut(path, because: fault)
+        } else {
+            databases.append(path)
         }
-    }
-
-    private mutating func copyUnlessDamaged(_ path: String) throws {
-        guard exists(path) else { return }
-        do { try copyDatabase(path) } catch {
-            guard let fault = DatabaseCopy.damage(of: "\(data)/\(path)") else { throw error }
-            unlink("\(target)/\(path)")
-            problems.append("\(path) is damaged and was left out (\(fault))")
-        }
-    }
-
-    private mutating func checkDocuments(network: Digest) async throws {
-        guard databases.contains("documents.sqlite") else { return }
-        let store: DocumentStore = try DocumentStore(path: NodeFiles.documents(target))
-        let damaged: [UInt64] = try await store.damagedDocuments(network: network)
-        try store.close()
-        unlink(NodeFiles.documents(target) + "-journal")
-        guard let first = damaged.first else { return }
-        problems.append(
-            "documents.sqlite has \(damaged.count.counted("damaged document")), such as \(first)")
     }
 
     private mutating func copySettings() throws {
-        try copy(settingsFile, as: "node.json")
-        let overrides: [String: CanonicalJSON] = NodeConfiguration.environmentSettings(
-            of: settingsFile)
-        if !overrides.isEmpty {
-            try NodeConfiguration.update("\(target)/node.json", with: overrides)
+        problems += settings.problems
+        if try settings.write(to: "\(target)/node.json") {
             files["node.json"] = .init(
                 path: "node.json", sha256: try BackupFile.read("\(target)/node.json"))
+        } else {
+            missing.append(.init(path: "node.json"))
         }
+        let factors: String? = configuration.portal?.factors
         let named: [(setting: String, source: String?, path: String)] = [
             ("genesis", configuration.genesis, "genesis.json"),
             ("peers", configuration.peers, "peers.json"),
             ("public.members", configuration.publicMembers, "members.json"),
             ("profileReaders", configuration.profileReaders, "profile-readers"),
             ("observers", configuration.observers.file, "observers"),
+            ("portal.factors", factors, "factors"),
         ]
         for (setting, source, path) in named {
             if let source { try copy(source, as: path, setting: setting) }
@@ -158,7 +211,8 @@ struct NodeBackup {
             + ["webhooks", "portal/connectors"].flatMap { folder in
                 names(in: folder).filter { $0.hasSuffix(".json") }.map { "\(folder)/\($0)" }
             }
-        for path in paths where files[path] == nil && exists(path) {
+        let damaged: Set<String> = Set(missing.map(\.path))
+        for path in paths where files[path] == nil && !damaged.contains(path) && exists(path) {
             do {
                 try copy("\(data)/\(path)", as: path)
             } catch  where !exists(path) {
@@ -167,26 +221,26 @@ struct NodeBackup {
         }
     }
 
-    private func copyKeys(to directory: String?) throws -> [BackupManifest.File] {
-        var sources: [(source: String?, path: String, setting: String?)] = [
-            (configuration.voteKey, "keys/vote.key", "voteKey"),
-            (configuration.tlsKey, "keys/tls.key", "tlsKey"),
-            (configuration.logKey, "keys/log.key", "logKey"),
-        ]
-        let secrets = names(in: "webhooks").filter { $0.hasSuffix(".secret") }.sorted()
-        for path in ["portal/portal.key", "webhook.key"] + secrets.map({ "webhooks/\($0)" })
-        where exists(path) {
-            sources.append(("\(data)/\(path)", path, nil))
+    /// Puts the list of erasures into the backup and beside it, where the node continues it.
+    private mutating func copyErasures(network: Digest) throws {
+        let name: String = ErasureFile.name(network: network)
+        let parent: String = URL(filePath: target).deletingLastPathComponent().path
+        // The node learns of the directory first, so that no erasure falls between the two.
+        LastBackup.update(in: data) { $0.add(folder: parent) }
+        let own: ErasureFile = .init(reading: "\(data)/\(name)")
+        if own.isDamaged {
+            problems.append("the list of erasures is damaged (a restart of the node repairs it)")
         }
-        return try sources.compactMap { source, path, setting in
-            guard let source else { return nil }
-            let key = BackupManifest.File(
-                path: path, sha256: try BackupFile.read(source), setting: setting)
-            // A copy that is there may be the only one, and is not written again.
-            if let directory, (try? BackupFile.read("\(directory)/\(key.keyName)")) != key.sha256 {
-                try BackupFile.read(source, copyingTo: "\(directory)/\(key.keyName)")
-            }
-            return key
+        try ErasureFile(reading: "\(target)/\(name)").complete(with: own.entries)
+        files[name] = .init(path: name, sha256: try BackupFile.read("\(target)/\(name)"))
+        LastBackup.update(in: data) { $0.erasures = own.entries.count }
+        let folder: String = "\(parent)/\(ErasureFile.folderName)"
+        do {
+            try ErasureFile(reading: "\(folder)/\(name)").complete(with: own.entries)
+            try MemberSetup.give(folder, toOwnerOf: data)
+        } catch {
+            // The backup is whole. The node raises the alert at the first erasure that is not.
+            Output.note("drec: cannot write \(folder)/\(name): \(SystemReason.of(error))")
         }
     }
 }

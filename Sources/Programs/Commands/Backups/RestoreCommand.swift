@@ -1,8 +1,7 @@
 import ArgumentParser
 import Client
 import Foundation
-import LedgerSchema
-import PortalAutomation
+import OffChainStore
 import Primitives
 
 struct RestoreCommand: AsyncParsableCommand {
@@ -13,6 +12,9 @@ struct RestoreCommand: AsyncParsableCommand {
             Every file and key is compared with the backup's list. Without --to, nothing is \
             written. The restored directory holds the keys and settings too. The command prints \
             how to start the node.
+
+            Whatever was erased after the backup is erased again, by the list in .erasures beside \
+            it. A file that the backup left out is taken from an earlier backup, if one is there.
 
             Example: drec node restore backups/monday --keys node-keys --to node
             """)
@@ -29,81 +31,49 @@ struct RestoreCommand: AsyncParsableCommand {
 
     func run() async throws {
         let manifest = try BackupManifest.load(from: backup)
-        guard let to else {
-            try read(manifest, into: nil)
-            if let problem = manifest.problems?.first {
-                throw ClientFailure.failed("\(backup) can be restored, but \(problem)")
+        let check: BackupCheck = try .init(
+            manifest, in: backup, keys: keys.map { .directory($0) } ?? .away(manifest.keys))
+        if let keys, let key = check.absentKeys.first(where: { $0.setting != nil || to == nil }) {
+            let source: String = "\(keys)/\(key.keyName)"
+            let state: String = access(source, F_OK) == 0 ? "damaged" : "missing"
+            throw ClientFailure.failed(
+                "\(source) is \(state): name the directory that drec node backup --keys wrote")
+        }
+        guard let to, let keys else {
+            guard check.problems.isEmpty else {
+                throw ClientFailure.failed(
+                    "\(backup) can be restored, but \(check.problems.joined(separator: "; "))")
             }
             let checked = keys == nil ? "complete; --keys also checks its keys" : "complete"
-            return say(manifest, ["\(backup) is \(checked)"])
+            return say(manifest, check, ["\(backup) is \(checked)"])
         }
-        try await NewDirectory(to, for: .node).fill {
-            try read(manifest, into: to)
-            try writeSettings(manifest, in: to)
-            guard manifest.hasPortal else { return }
-            // The portal acts on it at its first start, before it lets anybody in.
-            try RestoreNote(
-                time: Moment(argument: manifest.time)?.timestamp ?? Timestamp(0),
-                isLedgerComplete: manifest.authorities > 1
-            ).write(to: PortalFiles.folder(to))
+        let folder: NewDirectory = .init(to, for: .node)
+        guard folder.isAvailable else {
+            throw ClientFailure.failed(
+                "\(to) already exists: name a new or empty directory, or move it aside with "
+                    + "mv \(to.shellWord) \((URL(filePath: to).path + "-old").shellWord)")
         }
+        var restore: NodeRestore = .init(manifest, in: backup, to: to)
+        try await folder.fill { try await restore.write(check, keys: keys) }
         try MemberSetup.giveToOwnerOfParent(to)
-        for problem in manifest.problems ?? [] { Output.note("drec: in this backup, \(problem)") }
+        // The node continues this list, which may be on a disk that is read-only now.
+        try? MemberSetup.give("\(restore.parent)/\(ErasureFile.folderName)", toOwnerOf: to)
+        for note in restore.notes { Output.note("drec: \(note)") }
+        let losses: [String] = restore.portal == nil ? [] : portalLosses(restore.chain)
         say(
-            manifest,
-            ["restored into \(to)"] + portalLosses(manifest)
-                + nextSteps(manifest, settings: "\(to)/node.json"))
+            manifest, check,
+            ["restored into \(to)"] + losses + nextSteps(restore.chain, settings: "\(to)/node.json")
+        )
     }
 
-    private func say(_ manifest: BackupManifest, _ lines: [String]) {
-        guard !json else { return Output.json(manifest.json) }
+    private func say(_ manifest: BackupManifest, _ check: BackupCheck, _ lines: [String]) {
+        guard !json else { return Output.json(manifest.json(problems: check.problems)) }
         Output.line("backup of \(manifest.time), through block \(manifest.height)")
         for line in lines { Output.line(line) }
     }
 
-    /// Checks every file, and copies it if there is a directory.
-    private func read(_ manifest: BackupManifest, into directory: String?) throws {
-        // The keys come first, since they are small and most likely to be missing.
-        var sources = keys.map { keys in manifest.keys.map { ($0, "\(keys)/\($0.keyName)") } } ?? []
-        sources = try sources.filter { key, source in
-            if FileManager.default.fileExists(atPath: source) { return true }
-            guard key.setting == nil else {
-                throw ClientFailure.failed("\(source) is missing: the node cannot run without it")
-            }
-            let loss = "\(source) is missing. \(RestoreCommand.loss(of: key))"
-            // A restore saves what it can, but a check must not pass.
-            guard directory != nil else { throw ClientFailure.failed(loss) }
-            Output.note("drec: \(loss)")
-            return false
-        }
-        for (file, source) in sources + manifest.files.map({ ($0, "\(backup)/\($0.path)") }) {
-            let target = directory.map { "\($0)/\(file.path)" }
-            guard try BackupFile.read(source, copyingTo: target) == file.sha256 else {
-                throw ClientFailure.failed("\(source) is damaged: use another backup")
-            }
-        }
-    }
-
-    private static func loss(of key: BackupManifest.File) -> String {
-        key.path.hasPrefix("portal/")
-            ? "Without it, logins and tokens still work, but orders, sources and unfinished "
-                + "uploads must be made again."
-            : "Without it, webhooks need a new key or secret."
-    }
-
-    /// Points the settings at the restored files.
-    private func writeSettings(_ manifest: BackupManifest, in directory: String) throws {
-        // Relative paths start at the settings file, so the directory can be moved.
-        var settings: [String: CanonicalJSON] = ["data": "."]
-        for file in manifest.files + manifest.keys {
-            if let setting = file.setting { settings[setting] = .string(file.path) }
-        }
-        try NodeConfiguration.update(directory + "/node.json", with: settings)
-    }
-
     private func portalLosses(_ manifest: BackupManifest) -> [String] {
-        guard manifest.hasPortal else { return [] }
-        return [
+        [
             "The portal will end all sessions and invitations, stop its own webhooks, "
                 + "and tell the administrators.",
             manifest.authorities > 1

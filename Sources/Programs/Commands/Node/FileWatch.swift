@@ -45,10 +45,21 @@ actor FileWatch {
     init(data: String, needsBackups: Bool) {
         self.data = data
         self.needsBackups = needsBackups
-        let stored: Record? = FileManager.default.contents(atPath: data + "/files.json").flatMap {
+        record = Self.updated(
+            Self.stored(in: data) ?? Record(since: SystemClock.now.rawValue), in: data)
+    }
+
+    private static func stored(in data: String) -> Record? {
+        FileManager.default.contents(atPath: data + "/files.json").flatMap {
             try? JSONDecoder().decode(Record.self, from: $0)
         }
-        record = Self.updated(stored ?? Record(since: SystemClock.now.rawValue), in: data)
+    }
+
+    /// Whether a node has a file, or had it and has not replaced it.
+    static func expects(_ name: String, in data: String) -> Bool {
+        guard !FileManager.default.fileExists(atPath: "\(data)/\(name)") else { return true }
+        return stored(in: data).map { $0.present.contains(name) || $0.missing[name] != nil }
+            ?? false
     }
 
     private static func updated(_ old: Record, in data: String) -> Record {
@@ -118,7 +129,7 @@ actor FileWatch {
             return [
                 NodeTrouble(
                     .backup, "the last backup had a problem: \(problem)",
-                    advice: "Keep the older backups, mend it, and back up again.")
+                    advice: "Mend that, and run drec node backup again with --keys.")
             ]
         }
         let since: UInt64 = last?.success ?? record.since
@@ -128,6 +139,6 @@ actor FileWatch {
         guard needsBackups || last != nil, distance > Self.backupSeconds else { return [] }
         let reason: String =
             last?.success.map { "the last backup is of \(Timestamp($0))" } ?? "no backup was made"
-        return [NodeTrouble(.backup, reason, advice: "Run drec node backup every day.")]
+        return [NodeTrouble(.backup, reason, advice: "Run drec node backup with --keys every day.")]
     }
 }

@@ -150,8 +150,12 @@ struct MemberSetup {
 
     /// Only root can write into the directories of both services, which could not use its files.
     static func giveToOwnerOfParent(_ directory: String) throws {
+        try give(directory, toOwnerOf: directory + "/..")
+    }
+
+    static func give(_ directory: String, toOwnerOf other: String) throws {
         var parent: stat = .init()
-        guard geteuid() == 0, stat(directory + "/..", &parent) == 0, parent.st_uid != 0 else {
+        guard geteuid() == 0, stat(other, &parent) == 0, parent.st_uid != 0 else {
             return
         }
         for name in try FileManager.default.subpathsOfDirectory(atPath: directory) + ["."] {

@@ -1,3 +1,4 @@
+import Client
 import Foundation
 import Primitives
 
@@ -13,8 +14,17 @@ extension NodeConfiguration {
 
     private static func record(of file: String) -> String { file + ".environment" }
 
+    /// A backup uses this copy if the settings file is damaged.
+    static func copyOfLastStart(_ file: String) -> String { file + ".started" }
+
+    static func hasDamagedEnvironment(beside file: String) -> Bool {
+        FileManager.default.fileExists(atPath: record(of: file)) && recorded(for: file) == nil
+    }
+
     /// A settings file in a read-only folder gets no record, and the node starts all the same.
     static func recordEnvironment(beside file: String) {
+        try? DurableFile.replace(
+            copyOfLastStart(file), with: KeyFile.readFile(file), isSecret: true)
         let environment: [String: String] = ProcessInfo.processInfo.environment
         var values: [String: String] = [:]
         for (name, variable) in settings {
@@ -30,8 +40,14 @@ extension NodeConfiguration {
     }
 
     /// The settings of the node's last start. This process's own environment comes first.
-    static func asStarted(_ file: String) throws -> NodeConfiguration {
-        try load(file: file, flags: [:], environment: environment(of: file))
+    ///
+    /// - Parameter copy: a file to read in place of the settings file.
+    static func asStarted(
+        _ file: String, from copy: String? = nil, requiresFiles: Bool = true
+    ) throws -> NodeConfiguration {
+        try load(
+            file: copy ?? file, flags: [:], environment: environment(of: file),
+            requiresFiles: requiresFiles)
     }
 
     /// The settings that are not in the file, as the file would have them.
@@ -71,10 +87,12 @@ extension NodeConfiguration {
     }
 
     private static func environment(of file: String) -> [String: String] {
-        let own: [String: String] = ProcessInfo.processInfo.environment
-        guard let bytes = FileManager.default.contents(atPath: record(of: file)),
-            let recorded = try? JSONDecoder().decode([String: String].self, from: bytes)
-        else { return own }
-        return recorded.merging(own) { $1 }
+        (recorded(for: file) ?? [:]).merging(ProcessInfo.processInfo.environment) { $1 }
+    }
+
+    private static func recorded(for file: String) -> [String: String]? {
+        FileManager.default.contents(atPath: record(of: file)).flatMap {
+            try? JSONDecoder().decode([String: String].self, from: $0)
+        }
     }
 }

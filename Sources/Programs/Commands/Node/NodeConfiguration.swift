@@ -100,10 +100,12 @@ package struct NodeConfiguration: Equatable, Sendable {
     ///   - file: a JSON file; relative paths in it are relative to its folder, all others to the
     ///     working directory.
     ///   - flags: values by key, such as `public.port`.
+    ///   - requiresFiles: false leaves missing and damaged files to the caller.
     /// - Throws: ``ClientFailure/failed(_:)`` with all problems at once.
     package static func load(
         file: String?, flags: [String: String],
-        environment: [String: String] = ProcessInfo.processInfo.environment
+        environment: [String: String] = ProcessInfo.processInfo.environment,
+        requiresFiles: Bool = true
     ) throws -> NodeConfiguration {
         let own = environment.filter { $0.key.hasPrefix("DREC_NODE_") }
         let known = Set(settings.values)
@@ -131,7 +133,7 @@ package struct NodeConfiguration: Equatable, Sendable {
             ]).scoped(to: "node"),
             written: written,
             folder: file.map { URL(fileURLWithPath: $0).deletingLastPathComponent().path } ?? ".",
-            problems: problems.sorted())
+            requiresFiles: requiresFiles, problems: problems.sorted())
         let configuration = NodeConfiguration(
             data: reader.path("data", isDirectory: true), genesis: reader.path("genesis"),
             voteKey: reader.voteKey(), tlsKey: reader.optionalPath("tlsKey"),

@@ -12,6 +12,8 @@ package enum NodeFiles {
     static func registry(_ data: String) -> String { data + "/registry.sqlite" }
     static func documents(_ data: String) -> String { data + "/documents.sqlite" }
     static func safety(_ data: String) -> String { data + "/safety.sqlite" }
+    /// Present from a restore until the node has heard of all later erasures.
+    static func restoreMarker(_ data: String) -> String { data + "/restored" }
     /// The cosigned checkpoint of the log, which may be deleted.
     static func checkpoint(_ data: String) -> String { data + "/checkpoint" }
 

@@ -6,11 +6,11 @@ import PortalCore
 
 extension DocumentSettings {
     /// Photos are re-encoded in a child process of this program.
-    init(_ configuration: NodeConfiguration, _ shares: ShareBook) throws {
+    init(_ configuration: NodeConfiguration, _ shares: ShareBook, _ erasures: ErasureList) throws {
         let path: String = NodeFiles.documents(configuration.data)
         let store: DocumentStore
         do {
-            store = try DocumentStore(path: path, shares: shares)
+            store = try DocumentStore(path: path, shares: shares, erasures: erasures)
         } catch {
             throw ClientFailure.failed("\(path): \(error)")
         }

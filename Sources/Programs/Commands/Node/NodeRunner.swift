@@ -38,18 +38,21 @@ enum NodeRunner {
         let shares = ShareBook(configuration.shares)
         let genesis = try GenesisFile.load(configuration.genesis)
         let store = try openChain(in: configuration.data, genesis, logger)
-        let profiles = try registry(at: NodeFiles.registry(configuration.data))
+        let erasures: NodeErasures = .init(data: configuration.data, network: genesis.hash)
+        try await erasures.apply()
+        let profiles = try registry(at: NodeFiles.registry(configuration.data), erasures.list)
         let authority = try authority(configuration, network: genesis.hash)
         var node = try DRECNode(
             genesis: genesis, store: store, profiles: profiles, authority: authority,
             peers: try peers(configuration, store, network: genesis.hash, logger: logger),
             logKey: try configuration.logKey.map { try KeyFile.load($0) },
             checkpointFile: NodeFiles.checkpoint(configuration.data),
+            restoreMarker: NodeFiles.restoreMarker(configuration.data),
             audience: try audience(configuration, store),
             version: ProgramVersion.number, shares: shares, environment: SystemClock.environment,
             logger: logger)
         let documents = node.addDocuments(
-            try DocumentSettings(configuration, shares), logger: logger)
+            try DocumentSettings(configuration, shares, erasures.list), logger: logger)
         await documents.eraseWithdrawn()
         let events = EventFeed(gateway: node.gateway)
         // Stopped in reverse order: the announcement, then the ports, and the driver last.
@@ -63,12 +66,12 @@ enum NodeRunner {
             limits: serverLimits(configuration),
             shares: shares, logger: logger)
         services += [ports.slowPages] + ports.servers(configuration)
-        let portal = try await portal(configuration, store, profiles, ports)
+        let portal = try await portal(configuration, store, profiles, erasures.list, ports)
         services += portal?.services ?? []
         services.append(
             TroubleWatch(
                 node,
-                checks(files, documents, portal, ports.failures)
+                checks(files, erasures, documents, portal, ports.failures)
                     + memberChecks(node, configuration), logger: logger))
         let limit = StopLimit(logger)
         let last: [(any Service)?] = [StoppingNotice(node.health), portal?.gracePeriod, limit]
@@ -83,7 +86,8 @@ enum NodeRunner {
     }
 
     private static func checks(
-        _ files: FileWatch, _ documents: DocumentService, _ portal: RunningPortal?,
+        _ files: FileWatch, _ erasures: NodeErasures, _ documents: DocumentService,
+        _ portal: RunningPortal?,
         _ failures: FailedRequests
     ) -> [TroubleWatch.Check] {
         [
@@ -91,6 +95,7 @@ enum NodeRunner {
                 try await files.troubles(
                     afterFailures: failures.count + (portal?.failingRoutines ?? 0))
             },
+            .init("the list of erasures") { erasures.troubles() },
             .init("documents.sqlite") { try await documents.troubles() },
             .init("portal/portal.sqlite") { try await portal?.troubles() ?? [] },
             .init("requests") { failures.troubles },
@@ -222,9 +227,9 @@ enum NodeRunner {
         return ProfileAudience(readers: readers ?? [], source: key)
     }
 
-    private static func registry(at path: String) throws -> ProfileStore {
+    private static func registry(at path: String, _ erasures: ErasureList) throws -> ProfileStore {
         do {
-            return try ProfileStore(path: path)
+            return try ProfileStore(path: path, erasures: erasures)
         } catch {
             throw ClientFailure.failed("\(path): \(error)")
         }

@@ -14,6 +14,8 @@ struct SettingReader {
     let written: [String: CanonicalJSON]
     /// The file's folder.
     let folder: String
+    /// Whether a path must lead to a usable file. A directory is always required.
+    let requiresFiles: Bool
     private(set) var problems: [String]
 
     private func given(_ key: String) -> String? { config.string(forKey: ConfigKey(key)) }
@@ -70,6 +72,7 @@ struct SettingReader {
         _ text: String, _ key: String, isDirectory wantsDirectory: Bool
     ) -> String {
         let path = text.hasPrefix("/") || given(key) != nil ? text : "\(folder)/\(text)"
+        guard requiresFiles || wantsDirectory else { return path }
         var isDirectory: ObjCBool = false
         if !FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) {
             // Keys in a closed directory are not lost.
@@ -134,7 +137,8 @@ struct SettingReader {
             sponsor: account("portal.sponsor"), mail: optionalPath("portal.mail"),
             mailFrom: name("portal.mailFrom"), contact: name("portal.contact"),
             webhooks: webhookReach("portal.webhooks"), factors: optionalPath("portal.factors"))
-        do { _ = try portal.factors.map { try FactorTable(TableFile(path: $0)) } } catch {
+        let factors: String? = requiresFiles ? portal.factors : nil
+        do { _ = try factors.map { try FactorTable(TableFile(path: $0)) } } catch {
             problems.append("portal.factors: \(error)")
         }
         if let sender = portal.mailFrom,

@@ -21,7 +21,7 @@ extension NodeRunner {
     /// The portal: its port, and what works while nobody looks. Nil if the node has none.
     static func portal(
         _ configuration: NodeConfiguration, _ store: ChainStore, _ profiles: ProfileStore,
-        _ ports: HTTPPorts
+        _ erasures: ErasureList, _ ports: HTTPPorts
     ) async throws -> RunningPortal? {
         guard let portal = configuration.portal else { return nil }
         let host: DRECNode = ports.node
@@ -30,6 +30,7 @@ extension NodeRunner {
         let context: PortalContext = try PortalFiles.open(
             configuration, shares: ports.shares,
             survey: StoredSurvey(store: store, clock: .command), logger: logger)
+        try context.store.listErasures { erasures.add($0) }
         if configuration.signingWord?.givesUpLostBlocks == true,
             var note = RestoreNote(in: context.folder)
         {
@@ -81,7 +82,10 @@ extension HostNode {
             usesRegistries: { try await node.gateway.usesRegistries() },
             usesEDM: { try await node.gateway.usesEDM() },
             isTrial: { try await node.gateway.isTrial() },
-            catchUp: { try await node.gateway.catchUp() },
+            catchUp: {
+                try await node.gateway.catchUp()
+                try await node.gateway.awaitErasures()
+            },
             erasedProfiles: { try await profiles.erasedRoots(unlessCount: $0) },
             devicesWithProfiles: { roots in
                 try await store.read { try $0.devices(withProfiles: roots) }

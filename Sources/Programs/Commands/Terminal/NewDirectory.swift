@@ -51,6 +51,9 @@ struct NewDirectory {
         return value
     }
 
+    /// Lets the same command start over in a directory that it has filled.
+    func reopen() throws { try BackupFile.create(marker).close() }
+
     private func empty() throws {
         for name in try FileManager.default.contentsOfDirectory(atPath: path)
         where name != markerName {
