@@ -28,7 +28,6 @@ extension ClaimSteps {
         var applied: AppliedChange = try start(of: change, from: current.map { [$0] } ?? latest)
         let (made, notes) = try request.claim(on: change.upload, after: applied)
         _ = try await client.get(.account(account))
-        if !change.redeemsAgain { try await requireNoOtherClaim(during: made, than: earlier) }
         let same: ClaimFile? = latest.filter(restatesAll).first { file in
             var claim: EnergyClaim = made
             claim.salt = file.claim.salt
@@ -37,6 +36,7 @@ extension ClaimSteps {
         }
         let file: ClaimFile =
             try same ?? Self.salted(made, restating: earlier.map(\.id), secret: secret)
+        if !change.redeemsAgain { try await requireNoOtherClaim(than: file) }
         applied.claim = file.id
         try folder.save(applied, as: AppliedChange.fileName)
         try folder.write(file.bytes, as: ReportFiles.claim)
@@ -82,12 +82,10 @@ extension ClaimSteps {
 
     /// A report cannot count another claim's redemptions, so a plan would cover them again.
     /// Those before the claim's own latest redemption were already confirmed.
-    private func requireNoOtherClaim(during claim: EnergyClaim, than own: [ClaimFile]) async throws
-    {
-        let ids: Set<String> = .init(own.flatMap(\.ids))
-        let others: [V1.Redemption] = try await redemptions(during: claim)
+    private func requireNoOtherClaim(than file: ClaimFile) async throws {
+        let others: [V1.Redemption] = try await redemptions(during: file.claim)
             .filter { $0.claim != nil }.sorted { $0.entry > $1.entry }
-            .prefix { !ids.contains($0.claim ?? "") }
+            .prefix { !file.includes(claim: $0.claim ?? "") }
         guard let id = others.first?.claim else { return }
         throw ClientFailure.refused(
             Phrase(

@@ -30,7 +30,11 @@ extension NodeClient {
         let signers: [V1.TransactionSigner] = try await find(.entry(invoice.entry))?.signers ?? []
         for signer in signers where !seller.keys.contains(signer.publicKey) {
             guard let holder = try await find(.key(signer.publicKey))?.account else { continue }
-            if holder != seller.id, !seller.delegates.contains(holder) { return true }
+            guard holder != seller.id else { continue }
+            let stillSells: Bool = try await all(.delegations(of: seller.id)).contains {
+                $0.delegate == holder && $0.validUntilEntry == nil && $0.roles.contains(.trading)
+            }
+            if !stillSells { return true }
         }
         return false
     }
