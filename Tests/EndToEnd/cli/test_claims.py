@@ -158,26 +158,51 @@ class ClaimTests(ClaimNetwork):
         self.assertEqual(self.files[f"restated/{first}.json"], content)
         self.assertOnPage("Restated")
         kept, self.directory = self.directory + ".zip", self.directory + " again"
-        self.refused(*self.planning(nairobi(3000)), code=0, says="7 kWh are already redeemed")
+        self.refused(*self.planning(nairobi(3000)), says=("7 kWh are already redeemed", "--restates"))
         third = self.claim(nairobi(3000), "--restates", kept)
         self.assertHas(third, restates=sorted([first, second["claim"]]), eligible=7000)
         self.assertEqual(self.table("cdp.csv", "mwh"), [("0.003000",)])
         self.assertEqual([one["kilowattHours"] for one in self.redemptions()], [4, 3])
 
-    def test_a_file_of_other_sites_replaces_every_earlier_report_with_a_warning_or_adds_to_them(self):
+    def sites(self):
+        """The Wh of each site of the directory's claim."""
+        claim = json.loads(pathlib.Path(self.directory, "claim.json").read_text())
+        return {site["name"]: sum(sum(run["wattHours"]) for run in site["runs"]) for site in claim["sites"]}
+
+    def without_file(self, *options):
+        return [word for word in self.planning("", *options) if not word.endswith("use.csv")]
+
+    def test_a_file_keeps_the_sites_that_it_does_not_name_until_one_is_removed(self):
         self.school()
-        ids = [self.claim(nairobi(4000))["claim"]]
-        mombasa, kisumu, nakuru = (f"{site},KEN,{WHOLE_DAY},4000\n" for site in ("Mombasa", "Kisumu", "Nakuru"))
-        for use, dropped in (mombasa, "Nairobi"), (kisumu, "Mombasa"):
-            self.refused(*self.planning(use), code=0, says=(f"replaces: {dropped}.", "--add"))
-            report = self.claim(use)
-            self.assertHas(report, restates=sorted(ids), eligible=4000)
-            ids.append(report["claim"])
-        self.assertHas(self.plan(nakuru), droppedSites=["Kisumu"], kilowattHours=0)
-        report = self.claim(nakuru, "--add")
-        self.assertHas(self.planned, droppedSites=[], kilowattHours=4)
-        self.assertCountEqual([site["name"] for site in report["markets"][0]["sites"]], ["Kisumu", "Nakuru"])
-        self.assertHas(self.plan(nakuru, "--add"), claim=report["claim"], kilowattHours=0)
+        mombasa, kisumu = (f"{site},KEN,{WHOLE_DAY},4000\n" for site in ("Mombasa", "Kisumu"))
+        self.plan(nairobi(4000))
+        first = self.claim(mombasa)
+        self.assertHas(self.plan(kisumu), droppedSites=[], kilowattHours=4)
+        self.assertEqual(self.sites(), {"Nairobi": 4000, "Mombasa": 4000, "Kisumu": 4000})
+        self.refused(*self.planning(kisumu, "--remove-site", "Nakuru"), says="Nairobi, Mombasa")
+        self.refused(*self.planning(kisumu, "--remove-site", "Kisumu"), says="without the file")
+        for _ in range(2):
+            self.assertHas(self.plan(kisumu, "--remove-site", "mombasa"), droppedSites=["Mombasa"], kilowattHours=0)
+        self.assertHas(self.claim(kisumu), restates=[first["claim"]], eligible=8000)
+        self.refused(*self.without_file("--remove-site", "Kisumu", "--remove-site", "Nairobi"), says="no site")
+        self.drec(*self.without_file("--remove-site", "Kisumu"))
+        self.assertEqual(self.sites(), {"Nairobi": 4000})
+
+    def test_a_lost_directory_is_fetched_with_a_key_and_never_covered_twice_without_one(self):
+        self.school()
+        own, early = self.directory, self.directory + " early"
+        first = self.claim(nairobi(4000), "--policy", "re100")["claim"]
+        self.directory = early
+        self.refused(*self.planning(nairobi(4000)), says=("4 kWh are already redeemed", "--key"))
+        self.assertHas(self.plan(nairobi(4000), "--redeem-again"), kilowattHours=4)
+        self.refused(*self.redeeming, says="Plan again")
+        self.directory = own + " new"
+        self.assertHas(self.json(*self.without_file(*self.holder[:2])), claim=first, kilowattHours=0)
+        self.assertHas(self.claim(f"Mombasa,KEN,{WHOLE_DAY},1000\n"), restates=[first], eligible=5000)
+        self.directory = own
+        self.assertHas(self.plan(nairobi(4000), *self.holder[:2]), kilowattHours=0)
+        self.assertEqual(self.sites(), {"Nairobi": 4000, "Mombasa": 1000})
+        self.assertEqual(len(self.get(f"/v1/documents?kind=claim&author={self.holder[3]}")["items"]), 1)
 
     def test_added_files_without_names_keep_each_others_consumption(self):
         def plan(lines, *options):
@@ -185,8 +210,7 @@ class ClaimTests(ClaimNetwork):
 
         def sites(lines, *options):
             plan(lines, *options)
-            claim = json.loads(pathlib.Path(self.directory, "claim.json").read_text())
-            return {site["name"]: sum(sum(run["wattHours"]) for run in site["runs"]) for site in claim["sites"]}
+            return self.sites()
 
         morning = "2026-06-01T00:00:00Z,2026-06-01T12:00:00Z,3000\n"
         evening = "2026-06-01T12:00:00Z,2026-06-02T00:00:00Z,5000\n"
@@ -199,7 +223,7 @@ class ClaimTests(ClaimNetwork):
         self.assertEqual(everything, {"Site": 8000, "Site 2": 1000, "Site 3": 700})
         self.drec(*self.redeeming)
         self.assertEqual(sites(morning + evening, "--add"), everything)
-        self.assertHas(plan(morning), droppedSites=["Site", "Site 2", "Site 3"])
+        self.assertEqual(sites(morning), everything)
 
     def test_an_added_file_keeps_its_sites_factor_and_the_rest_of_a_crossed_row(self):
         def site():
@@ -214,18 +238,18 @@ class ClaimTests(ClaimNetwork):
         self.plan(evening + "\n", "--add")
         self.assertEqual(site(), (700_000, [[1300], [5000]]))
 
-    def test_a_file_that_was_planned_alone_can_still_be_added(self):
-        def plan(energy, *options):
-            self.plan(f"{WHOLE_DAY},{energy}\n", *options, columns=COLUMNS.removeprefix("site,country,"))
-            claim = json.loads(pathlib.Path(self.directory, "claim.json").read_text())
-            return [(site["country"], site["runs"][0]["wattHours"]) for site in claim["sites"]]
+    def test_a_file_that_could_be_a_correction_or_another_site_needs_a_name(self):
+        def planning(energy, *options):
+            return self.planning(f"{WHOLE_DAY},{energy}\n", "--country", "KEN", *options, columns="start,end,wh")
 
-        self.school()
-        plan(4000, "--country", "KEN")
-        self.drec(*self.redeeming)
-        for country in "KEN", "DEU":
-            self.assertEqual(plan(2000, "--country", country), [(country, [2000])])
-            self.assertEqual(plan(2000, "--country", country, "--add"), [("KEN", [4000]), (country, [2000])])
+        self.drec(*planning(4000, "--country", "DEU"))
+        self.drec(*planning(4000))
+        self.refused(*planning(2000), says=("names no site", "--device"))
+        self.assertEqual(self.sites(), {"Site": 4000})
+        self.drec(*planning(2000, "--device", "Site"))
+        self.drec(*planning(500, "--add"))
+        self.drec(*planning(500, "--device", "Annex"))
+        self.assertEqual(self.sites(), {"Site": 2000, "Annex": 500})
 
     def test_the_period_follows_the_zone_that_the_rows_state(self):
         self.school()

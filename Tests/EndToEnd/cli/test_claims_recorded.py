@@ -51,7 +51,7 @@ class RecordedClaimTests(ClaimNetwork):
 
         self.directory = month
         self.refused(*self.redeeming, says="Plan again")
-        self.assertHas(self.claim(nairobi(3000), period=JUNE), eligible=3000, unbound=0)
+        self.assertHas(self.claim(nairobi(3000), "--redeem-again", period=JUNE), eligible=3000, unbound=0)
         self.assertEqual([one["kilowattHours"] for one in self.redemptions()], [3, 1, 2])
 
     def test_a_restatement_has_no_rival_and_a_replaced_report_cannot_be_proved_current(self):

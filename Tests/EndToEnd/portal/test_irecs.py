@@ -192,6 +192,7 @@ def test_refusals_suspensions_and_cancellations():
     sales = [number_in(run("acme", f"{line} --order-number {order}")) for order in "AB"]
     for sale in sales:
         story.accept(sale)
+    run("owner", f"sale receipt {sales[0]}")
     run("owner", f"sale deliver {sales[0]}")
     assert story.tasks("owner", "transfer")
     run("owner", f"sale credit {sales[0]} --invoice-number C1")

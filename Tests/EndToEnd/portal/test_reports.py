@@ -209,8 +209,9 @@ def test_a_second_file_without_names_is_added_once_however_often_it_is_planned(s
     assert program.call("claim-report", claim=first["id"])[1]["stage"] == "reported"
     assert [claim["id"] for claim in program.call("claims")[1]["items"]] == [first["id"]]
     assert program.call(f"claims/{first['id']}/report.json")[1]["total"] == first["plan"]["forecast"]["total"]
-    second, consumed = upload(50)
-    assert (second["plan"]["droppedSites"], consumed) == (["Site"], 50)
+    table = "start,end,kWh\n2025-06-01,2025-08-01,50\n"
+    status, problem = program.call("claim-plan", beneficiary="Acme", country="KEN", consumption=table, **PERIOD)
+    assert (status, "Send the field device" in problem["detail"]) == (422, True)
     for country in "KEN", "UGA", "KEN":
         assert plan(claim=first["id"], add="yes", country=country)[1] == 950
     assert upload(7, add="yes")[1] == 957
@@ -220,3 +221,6 @@ def test_a_second_file_without_names_is_added_once_however_often_it_is_planned(s
         assert offset in [market["offset"] for market in forecast["markets"]]
     # The response has its own declaration of the report's members, which must leave none out.
     assert forecast == json.loads(next(site.folder.rglob("claim-*plan.json")).read_text())["forecast"]
+    assert program.call("claim-plan", claim=first["id"], removeSite="Nowhere")[0] == 422
+    without, consumed = plan(claim=first["id"], removeSite="Site")
+    assert (without["plan"]["droppedSites"], consumed, plan(claim=first["id"])[1]) == (["Site"], 57, 57)

@@ -52,6 +52,15 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
 
         return call
 
+    def assertHeld(self, sale):
+        """Checks that the buyer is warned, and is not given the bank details to pay to."""
+        shown = self.json("sale", "show", sale, *self.buyer)
+        self.assertEqual((shown["payment"], "Do not pay" in shown["warnings"][0]), ("onHold", True))
+        buyer = self.member(f"payer{sale}", self.buyer)
+        for path in f"/my/sales/{sale}", f"/my/invoices/{shown['invoices'][0]['document']}":
+            page = buyer.ask("GET", path)[2]
+            self.assertEqual(("Do not pay" in page, "SPONSOR-1" in page), (True, False), path)
+
     def twice(self, call, route, values, file=None):
         """Sends a request again with the same Idempotency-Key, which must change nothing."""
         first = call(route, values, file, key=route), self.ask("/v1/status")["logSize"]
@@ -251,11 +260,15 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         self.drec("account", "sponsor", "--client", seller[3], *self.initiative)
         self.assertEqual(user.ask("POST", "/my/keys", {"do": "account-sponsor", "to": "A1", "sure": "yes"})[0], 303)
         self.assertEqual(prefilled(), ["", ""])
+        self.assertHeld(first)
         # An invoice from the very second of the change may be the former sponsor's.
         changed = datetime.datetime.fromisoformat(self.ask(f"/v1/accounts/{seller[3]}")["sponsorChanged"])
         poll("the next second", lambda: (datetime.datetime.now(datetime.UTC) - changed).total_seconds() >= 1)
         self.drec("sale", "accept", second, *invoice_options("OWN-2"), *seller)
         self.assertEqual(prefilled(), ["Kisumu", "OWN-2"])
+        self.drec("sale", "credit", first, "--invoice-number", "C", *seller)
+        self.drec("sale", "invoice", first, *invoice_options("OWN-2"), *seller)
+        self.assertEqual(self.json("sale", "show", first, *self.buyer)["payment"], "open")
 
     def test_an_invoice_form_forgets_the_bank_of_a_former_delegate(self):
         seller, _, page = self.shop(sponsor=self.aggregator)
@@ -264,5 +277,7 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         self.drec("sale", "accept", first, *invoice_options("SPONSOR-1"), *self.aggregator[:2], *seller[2:])
         user = self.user(seller)
         self.assertIn("SPONSOR-1", user.ask("GET", f"/my/sales/{second}")[2])
+        self.assertEqual(self.json("sale", "show", first, *self.buyer)["payment"], "open")
         self.drec("account", "delegation", "set", "A2", "--roles", "metering", *seller)
+        self.assertHeld(first)
         self.assertNotIn("SPONSOR-1", user.ask("GET", f"/my/sales/{second}")[2])

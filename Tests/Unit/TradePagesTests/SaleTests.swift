@@ -119,6 +119,36 @@ import Wire
             ])
     }
 
+    @Test(
+        "A delivery books a payment only if it was reported, or an earlier release promised that",
+        arguments: [
+            (payments: ["stated"], isReported: false, balance: "122.50"),
+            (payments: ["stated"], isReported: true, balance: "0.00"),
+            (payments: [""], isReported: false, balance: "0.00"),
+            (payments: ["", "stated"], isReported: false, balance: "122.50"),
+        ])
+    func delivery(payments: [String], isReported: Bool, balance: String) throws {
+        let time = CanonicalJSON.string(Timestamp(Self.start).description)
+        let escrow: CanonicalJSON = [
+            "entry": 2, "request": 1, "seller": "A2", "buyer": "A3", "status": "delivered",
+            "kilowattHours": 5_000, "ranges": [], "opened": time, "payBy": time, "closed": time,
+            "paid": isReported ? time : .null,
+        ]
+        var documents = [try document(1, by: 3, terms)]
+        for (fields, marker) in zip([invoice(terms), ["type": "unpaidDelivery"]], payments) {
+            let marked = fields.merging(marker.isEmpty ? [:] : ["payments": marker]) { $1 }
+            documents.append(try document(UInt64(documents.count + 2), by: 2, marked))
+        }
+        // Neither a message after the delivery nor the buyer's report changes the books.
+        documents.append(
+            try document(8, by: 2, ["type": "note", "payments": "stated", "closed": "yes"]))
+        documents.append(try document(9, by: 3, ["type": "paid"]))
+        let thread = DocumentThread(documents, sales: [try escrow.decoded()])
+        let sale = try #require(thread.flatMap { Deal($0, at: Timestamp(Self.start)) })
+        #expect(sale.account.balance.decimal == balance)
+        #expect(sale.needsReminder(for: sale.seller) == (balance != "0.00"))
+    }
+
     @Test("Mail about a document that is held elsewhere has the ledger's facts, and no sums")
     func mailWithoutContents() throws {
         let sent = try document(3, by: 2, invoice(terms))

@@ -85,7 +85,10 @@ extension World {
         }
         var steps = [
             (directory: owner, options: "--year \(year)"),
-            (directory: "fiscal", options: "--from \(year - 1)-07-01 --through \(year)-06-30"),
+            (
+                directory: "fiscal",
+                options: "--from \(year - 1)-07-01 --through \(year)-06-30 --redeem-again"
+            ),
             (directory: "branch", options: "--year \(year) --restates @\(first.file)"),
         ]
         while !steps.isEmpty {

@@ -31,6 +31,16 @@ extension World {
         try checkBalance(of: sale)
     }
 
+    /// The books show nothing until the seller has seen the money, whatever the buyer says.
+    func payAfterDelivery(_ sale: Sale) throws {
+        if !hasSuspendedParty(sale), sale.owedCents > 0 {
+            let isReported = try run("sale paid \(sale.request)", as: sale.buyer)
+            require(isReported, .books, "a payment after the delivery cannot be reported")
+            try checkBalance(of: sale)
+        }
+        wire(sale.owedCents, for: sale)
+    }
+
     /// A buyer pays all, a part or too much. The seller sometimes types too much first.
     func transferMoney() throws -> Bool {
         guard let sale = pick(invoicedSales.filter { $0.owedCents > 0 }) else { return false }

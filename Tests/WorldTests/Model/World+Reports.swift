@@ -31,7 +31,18 @@ extension World {
                     == [sound, redeemed.kilowattHours - sound].map { 1_000 * $0 },
                 .outside, "a report has other energy than was redeemed",
                 "\(String(describing: found)), not \(sound) kWh of \(redeemed)")
+            if redeeming, let found { try checkStoredClaim(found.claim, of: owner, year: year) }
         }
+    }
+
+    /// The holder has lost its directory, and plans into a new one.
+    private func checkStoredClaim(_ id: String, of owner: String, year: Int) throws {
+        struct Plan: Decodable { let claim: String }
+        let line = "claim plan --beneficiary Acme --year \(year) --out @lost-\(owner) --json"
+        let outcome = try sign(line, as: owner)
+        require(
+            try outcome.isAccepted && decoder.decode(Plan.self, from: outcome.output).claim == id,
+            .recovery, "a claim is lost with its directory", outcome.text)
     }
 
     /// Plans from the export of the holder's utility, whose shape must not change any month.
@@ -50,8 +61,11 @@ extension World {
             "use.csv",
             ConsumptionExport(shape: shape, year: year, kilowattHours: kilowattHours).lines)
         let plan: String = "claim plan @use.csv --beneficiary Acme --year \(year) --out @\(owner)"
-        let outcome: Outcome = try execute(
-            "\(plan) --account \(owner) \(ConsumptionExport.options) --json", publicAddress)
+        let line: String = "\(plan) --account \(owner) \(ConsumptionExport.options) --json"
+        var outcome: Outcome = try execute(line, publicAddress)
+        if outcome.text.contains("The file names no site") {
+            outcome = try execute("\(line) --device Site", publicAddress)
+        }
         require(outcome.isAccepted, .recovery, "a claim cannot be planned")
         guard outcome.isAccepted else { return }
         let found: [Int] = try decoder.decode(Plan.self, from: outcome.output)

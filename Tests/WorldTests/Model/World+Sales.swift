@@ -200,7 +200,7 @@ extension World {
             ? [(.deliver, sale.buyer), (.paid, Cast.initiative)]
                 + (daysLate(sale) < 0 && !hasRecalledEnergy(sale) ? [(.cancel, sale.seller)] : [])
                 + Settlement.allCases.map { ($0, Cast.registrar) }
-            : [(.deliver, sale.seller), (.cancel, sale.buyer), (.paid, sale.buyer)]
+            : [(.deliver, sale.seller), (.cancel, sale.buyer), (.paid, sale.seller)]
                 + [(.deliver, Cast.initiative), (.cancel, Cast.initiative)]
         guard let (step, account) = pick(attempts) else { return false }
         let isAccepted = try settle(sale, step, as: account)
@@ -210,16 +210,17 @@ extension World {
 
     private func settle(_ sale: Sale, _ step: Settlement, as account: String) throws -> Bool {
         let before = seen
-        // Nobody claims a payment or delivers for one that was not made. A seller who sends
-        // receipts may deliver with a part still open.
-        let isPaidFor = step == .paid || step == .deliver && !sale.hasReceipts
+        // No buyer reports a payment that was not made, and a delivery confirms that report.
+        let confirmsReport = step == .deliver && sale.stage == .paid && !sale.hasReceipts
+        let isOnCredit = step == .deliver && sale.stage == .unpaid
         let isAccepted = try run("sale \(step) \(sale.request)", as: account) {
             sale.stage = step == .paid ? .paid : step == .deliver ? .delivered : .cancelled
             sale.since = now
-            if isPaidFor { wire(max(0, sale.owedCents), for: sale) }
-            if isPaidFor, step == .deliver { sale.unnoticed = 0 }
+            if step == .paid { wire(max(0, sale.owedCents), for: sale) }
+            if confirmsReport { sale.unnoticed = 0 }
         }
         if isAccepted, step != .paid { checkSettlement(of: sale, since: before) }
+        if isAccepted, isOnCredit { try payAfterDelivery(sale) }
         return isAccepted
     }
 

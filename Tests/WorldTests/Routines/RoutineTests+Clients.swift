@@ -71,6 +71,7 @@ extension RoutineTests {
             try await seller.act(
                 "A5/sale-credit", ["sale": sale, "invoiceNumber": "2", "amount": "0.10"])
             try await seller.act("A5/sale-deliver", ["sale": sale])
+            try await seller.act("A5/sale-receipt", ["sale": sale])
             for (client, left, earned) in [
                 (TestAccount.owner, 40, "1.93"), (.neighbour, 20, "0.97"),
             ] {

@@ -47,7 +47,7 @@ extension TestMember {
 
 /// The steps of reports.
 extension RoutineTests {
-    @Test func `a report binds an earlier redemption, and another site's file is asked about`()
+    @Test func `a report binds an earlier redemption, and another site's file joins it`()
         async throws
     {
         try await TestMember.run { member in
@@ -72,11 +72,9 @@ extension RoutineTests {
                 Annex,Kenya,Electricity,MJ,,72
                 Annex,Kenya,Gas,MJ,,500
                 """
-            _ = try await member.step(
-                "claim-plan", ["claim": id, "consumption": table], of: .owner, by: token)
-            #expect(try await user.text(page).contains("Add to the report, or replace it?"))
             let added = try await member.step(
-                "claim-plan", ["claim": id, "add": "yes"], of: .owner, by: token)
+                "claim-plan", ["claim": id, "consumption": table], of: .owner, by: token)
+            #expect(try await user.text(page).contains("Remove a site"))
             let second = try await member.confirm(added, by: token)
             #expect(second["eligible"] as? Int == 50_000)
             #expect(try await member.redemptions() == [20, 30])

@@ -7,7 +7,7 @@ import Testing
 @testable import PortalCore
 
 /// A sale from the owner to the buyer, at EUR 100 a MWh.
-private struct TestSale {
+struct TestSale {
     static let bank = "--address Kisumu --bank KCB-1234"
 
     let member: TestMember
@@ -73,7 +73,7 @@ extension TestMember {
     }
 
     /// The date, kind and total of each row of the owner's export.
-    fileprivate func entries() async throws -> [String] {
+    func entries() async throws -> [String] {
         try await drec("sale earnings --csv", as: .owner).split(whereSeparator: \.isNewline)
             .dropFirst().map { line in
                 let cells = line.split(separator: ",", omittingEmptySubsequences: false)
