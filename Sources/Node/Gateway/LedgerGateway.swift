@@ -11,6 +11,7 @@ package protocol LedgerGateway: Sendable {
     var network: NetworkIdentity { get }
     var documents: (any DocumentGateway)? { get }
     var market: (any MarketGateway)? { get }
+    var names: (any NameGateway)? { get }
 
     func status() async throws -> NodeStatus
     /// What operators ask.

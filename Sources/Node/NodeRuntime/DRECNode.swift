@@ -70,9 +70,11 @@ package struct DRECNode: Sendable {
 
         let exchange = ProfileExchange(network: genesis.hash, store: store, profiles: profiles)
         let (questions, shelf, mailbox) = (ProfileQuestions(), CosignatureShelf(), ErasureMailbox())
+        let seeds: NameSeeds = .init(
+            network: genesis.hash, voteKey: authority?.voteKey, store: store, profiles: profiles)
         let reception = Reception(
             network: genesis.hash, inbox: inbox, checked: checked, store: store,
-            questions: questions, shelf: shelf, erasures: mailbox, audience: audience,
+            questions: questions, seeds: seeds, shelf: shelf, erasures: mailbox, audience: audience,
             admission: admission, reports: health.members, logger: logger)
         documentMailbox = reception.documents
         peering = try peers.map {
@@ -85,7 +87,8 @@ package struct DRECNode: Sendable {
             store: store, profiles: profiles, inbox: inbox, checked: checked, signers: signers,
             health: health, version: version, environment: environment, peering: peering,
             gate: ReadGate(limit: limits.reads), shelf: shelf, audience: audience,
-            admission: admission, restoreGate: RestoreGate(marker: restoreMarker))
+            admission: admission, restoreGate: RestoreGate(marker: restoreMarker),
+            nameRegistry: NameRegistry(seeds))
         if peers == nil { gateway.restoreGate.open() }
         cosigner = LogCosigner(
             origin: Checkpoint.origin(name: genesis.name, network: genesis.hash), key: logKey,
@@ -98,7 +101,7 @@ package struct DRECNode: Sendable {
         follower = peering.flatMap { peering in
             guard isTold else { return nil }
             return ProfileFollower(
-                exchange: exchange, questions: questions, backlog: mailbox.backlog,
+                exchange: exchange, questions: questions, seeds: seeds, backlog: mailbox.backlog,
                 peering: peering, audience: audience, pauseMilliseconds: pause, logger: logger)
         }
         erasures = peering.map { [gateway] in

@@ -37,7 +37,7 @@ package struct Signer: Sendable {
     package init(
         client: NodeClient, account: AccountID, keys: [any AccountKey], path: String
     ) {
-        self.client = client
+        self.client = client.findingNames(with: keys.first)
         self.account = account
         self.keys = keys
         self.path = path

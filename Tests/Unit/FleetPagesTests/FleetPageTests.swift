@@ -145,7 +145,8 @@ struct FleetPageTests {
 
     @Test func `erasure says which data goes and which stays`() throws {
         try expectPage(has: ["position of D5 are erased", "certificates stay"]) {
-            try AccessSamples.page(DeviceErasureView(device: DeviceID(5)).question(FormValues()))
+            try AccessSamples.page(
+                DeviceErasureView(device: DeviceID(5)).question(FormValues(), traces: []))
         }
     }
 }

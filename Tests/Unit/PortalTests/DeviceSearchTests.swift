@@ -20,9 +20,9 @@ final class DeviceSearchTests {
     private func add(_ names: [String], of account: AccountID, to store: PortalStore) async throws
         -> [Digest]
     {
-        let ids = try names.indices.map { try #require(ExternalID("id\($0)")) }
-        try await store.remember(Array(zip(ids, names)), of: account)
-        return ids.map { DeviceNaming.hash(of: $0, owner: account) }
+        let hashes = names.indices.map { Digest.sha256(Array("\(account) \($0)".utf8)) }
+        try await store.remember(Array(zip(hashes, names)), of: account)
+        return hashes
     }
 
     @Test("Quotes and query operators are searched as text, within one account")
@@ -66,7 +66,7 @@ final class DeviceSearchTests {
     func migration() async throws {
         let old = try DatabaseQueue(path: path)
         try PortalSchema.migrator.migrate(old, upTo: PortalSchema.migrator.migrations[10])
-        let hash = DeviceNaming.hash(of: try #require(ExternalID("a")), owner: owner)
+        let hash = Digest.sha256(Array("a".utf8))
         try await old.write {
             try $0.execute(sql: "INSERT INTO device_name VALUES (x'\(hash.hex)', 2, 'Old roof')")
         }

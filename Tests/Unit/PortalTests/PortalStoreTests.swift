@@ -177,15 +177,14 @@ struct PortalStoreTests {
     @Test("What an account calls its devices is found by the ledger's hash, for that account alone")
     func names() async throws {
         try await withStore { store in
-            let id = try #require(ExternalID("ROOF 1"))
+            let hash = Digest.sha256(Array("roof 1".utf8))
             for _ in 0..<2 {
-                try await store.remember([(id, "Roof (1)")], of: AccountID(2))
+                try await store.remember([(hash, "Roof (1)")], of: AccountID(2))
             }
-            let hash = DeviceNaming.hash(of: id, owner: AccountID(2)).hex
             let stored = try await store.read("SELECT hash FROM device_name") {
                 $0.bytes("hash").hex
             }
-            #expect(stored == [hash])
+            #expect(stored == [hash.hex])
             #expect(try await store.suggestions(for: AccountID(2)) == ["Roof (1)"])
             #expect(try await store.suggestions(for: AccountID(3)) == [])
         }
@@ -195,9 +194,8 @@ struct PortalStoreTests {
     func searchedNames() async throws {
         try await withStore { store in
             let names = ["Roof_1", "roofs1", "100% sun", "a\\b", "École"]
-            let ids = try names.indices.map { try #require(ExternalID("id\($0)")) }
-            try await store.remember(Array(zip(ids, names)), of: AccountID(2))
-            let hashes = ids.map { DeviceNaming.hash(of: $0, owner: AccountID(2)) }
+            let hashes = names.map { Digest.sha256(Array($0.utf8)) }
+            try await store.remember(Array(zip(hashes, names)), of: AccountID(2))
             let searches: [(String, [Int])] = [
                 ("ROOF", [0, 1]), ("f_1", [0]), ("%", [2]), ("\\", [3]), ("éc", [4]), ("\0", []),
                 (String(repeating: "a", count: 60_000), []),

@@ -43,6 +43,7 @@ struct InProcessMember: Sendable {
             try NewFile.makePrivateDirectory(portalFolder)
             var client = NodeClient(publicURL: url, memberURL: url, clock: clock)
             client.localSurvey = StoredSurvey(store: files.chain, clock: clock)
+            client.nameAccess = NameAccess(portalPass: node.gateway.portalPass)
             let context = try PortalContext(folder: portalFolder, client: client, logger: logger)
             defer { try? context.store.close() }
             let services = PortalServices(

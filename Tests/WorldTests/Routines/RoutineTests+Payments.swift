@@ -185,9 +185,10 @@ extension RoutineTests {
             let first = member.ago(30)
             let device = try await member.addLantern("SHS-1")
             let owner = TestAccount.owner.id
+            let naming = try await member.context.client.naming(of: owner)
             let lantern = DeviceWindow.Device(
                 DeviceID(try #require(UInt64(device.dropFirst()))), owner: owner,
-                nameHash: DeviceNaming.hash(of: try #require(ExternalID("SHS-1")), owner: owner))
+                nameHash: try naming.newHash(of: #require(ExternalID("SHS-1"))))
             let start = first.date.start.rawValue + 10 * 3_600
             let period = DeviceWindow(
                 lantern, start: Timestamp(start),

@@ -28,6 +28,7 @@ package struct NodeGateway: LedgerGateway {
     let audience: ProfileAudience
     let admission: Admission
     let restoreGate: RestoreGate
+    let nameRegistry: NameRegistry
     let samples: SampleCache = SampleCache()
     package var documents: (any DocumentGateway)?
     package var market: (any MarketGateway)?

@@ -24,6 +24,7 @@ final class Reception: Sendable {
     private let checked: CheckedTransactions
     private let store: ChainStore
     private let questions: ProfileQuestions
+    private let seeds: NameSeeds
     private let shelf: CosignatureShelf
     private let erasures: ErasureMailbox
     let audience: ProfileAudience
@@ -34,7 +35,7 @@ final class Reception: Sendable {
 
     init(
         network: Digest, inbox: Inbox, checked: CheckedTransactions, store: ChainStore,
-        questions: ProfileQuestions, shelf: CosignatureShelf,
+        questions: ProfileQuestions, seeds: NameSeeds, shelf: CosignatureShelf,
         erasures: ErasureMailbox, audience: ProfileAudience, admission: Admission,
         reports: MemberReports, logger: Logger
     ) {
@@ -43,6 +44,7 @@ final class Reception: Sendable {
         self.checked = checked
         self.store = store
         self.questions = questions
+        self.seeds = seeds
         self.shelf = shelf
         self.erasures = erasures
         self.audience = audience
@@ -57,7 +59,10 @@ final class Reception: Sendable {
         case .connected(let key, let role):
             let sender: Sender = .init(role: role)
             senders.withLock { $0[key] = sender }
-            if isMember(key, sender) { erasures.backlog.greet(key) }
+            if isMember(key, sender) {
+                erasures.backlog.greet(key)
+                seeds.announce()
+            }
             inbox.put(.connected(key))
             shelf.greet(key)
         case .disconnected(let key, _):
@@ -133,6 +138,8 @@ final class Reception: Sendable {
                 return nil
             }
             return { .profileAsked(root, from: key, $0) }
+        case .profileAnswer(let answer) where NameSeeds.isMessage(answer):
+            if isMember(key, sender) { seeds.receive(answer) }
         case .profileAnswer(let answer): questions.deliver(answer, from: key)
         case .erasureQuestion, .erasures, .erase: take(message, of: key, sender)
         case .documentRequest, .documentChunk, .documentCopy:

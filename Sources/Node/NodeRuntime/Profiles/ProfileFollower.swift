@@ -24,6 +24,7 @@ package struct ProfileFollower: Service {
 
     let exchange: ProfileExchange
     let questions: ProfileQuestions
+    let seeds: NameSeeds
     let backlog: ErasureBacklog
     let peering: PeeringService
     let audience: ProfileAudience
@@ -33,6 +34,7 @@ package struct ProfileFollower: Service {
 
     package func run() async throws {
         try? await cancelWhenGracefulShutdown {
+            async let _: Void = spreadNameSeeds()
             var missing = ProfileExchange.MissingProfiles()
             var shortPauses: Int = 0
             while !Task.isCancelled {

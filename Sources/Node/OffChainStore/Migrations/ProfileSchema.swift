@@ -28,6 +28,10 @@ enum ProfileSchema {
                     DROP TABLE profile_by_root
                     """)
         }
+        migrator.registerMigration("4: seeds of name secrets") { db in
+            try db.execute(
+                sql: "CREATE TABLE name_seed (seed BLOB PRIMARY KEY) STRICT, WITHOUT ROWID")
+        }
         return migrator
     }
 }

@@ -19,8 +19,10 @@ struct DeviceErasure: VisitorPage {
         !visitor.isClient && !visitor.roles.isDisjoint(with: [.admin, .devices])
     }
 
-    func question(_ id: DeviceID, _ values: FormValues) -> PortalAnswer {
-        DeviceErasureView(device: id).question(values)
+    func question(_ device: V1.Device, _ values: FormValues) async throws -> PortalAnswer {
+        let count: Int = try await client.naming(of: device.owner).plainDevices
+        return DeviceErasureView(device: device.id)
+            .question(values, traces: PublicTraces.sentences(of: device, plainDevices: count))
     }
 
     /// - Returns: the notice for the device's page.

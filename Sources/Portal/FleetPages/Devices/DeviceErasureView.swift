@@ -24,16 +24,18 @@ struct DeviceErasureView {
                 + .button(tr("Erase private data"), path, ["do": "erase"], isGrave: true))
     }
 
-    func question(_ values: FormValues) -> PortalAnswer {
-        ConfirmationPage.page(
-            tr(
-                """
-                The name, address and exact position of {device} are erased at all members, \
-                permanently. So are this account’s stored uploads and refused rows, which may \
-                mention them. The device’s public record, readings and certificates stay.
-                """,
-                ["device": device.description]),
-            values, to: path, tr("Yes, erase the data"), place: .devices, back: path,
+    /// - Parameter traces: the ways in which strangers can still find the device.
+    func question(_ values: FormValues, traces: [Phrase]) -> PortalAnswer {
+        let effect: HTML = tr(
+            """
+            The name, address and exact position of {device} are erased at all members, \
+            permanently. So are this account’s stored uploads and refused rows, which may \
+            mention them. The device’s public record, readings and certificates stay.
+            """,
+            ["device": device.description])
+        return ConfirmationPage.page(
+            .sentences([effect] + traces.map { "\($0)" }), values, to: path,
+            tr("Yes, erase the data"), place: .devices, back: path,
             title: Phrase("Erase private data?"), isGrave: true)
     }
 

@@ -104,9 +104,11 @@ package struct DeviceFinder: Sendable {
         }
         // The portal has not seen the names of devices that were registered elsewhere.
         if hashes.isEmpty, let name = ExternalID(text) {
-            for owner in try await DeviceNaming.owners(of: name, among: owners, client) {
-                try await store.remember([(name, name.text)], of: owner)
-                hashes.append(DeviceNaming.hash(of: name, owner: owner))
+            let found: [ExternalID: [ResolvedDevice]] = try await client.devices(
+                named: [name], among: client.namings(of: owners.sorted()))
+            for device in found[name] ?? [] {
+                try await store.remember([(device.nameHash, name.text)], of: device.owner)
+                hashes.append(device.nameHash)
             }
         }
         if let id = DeviceID(argument: text),

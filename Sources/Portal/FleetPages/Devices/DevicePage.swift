@@ -195,7 +195,9 @@ struct DevicePage: VisitorPage {
         }
         let erasure = DeviceErasure(visit: visit, jobs: jobs)
         let id = model.device.id
-        guard ConfirmationPage.isConfirmed(values) else { return erasure.question(id, values) }
+        guard ConfirmationPage.isConfirmed(values) else {
+            return try await erasure.question(model.device, values)
+        }
         return try await page("\(id)", notice: try await erasure.erase(model.device))
     }
 }

@@ -152,7 +152,7 @@ struct DeviceSale: VisitorPage {
         } catch let doubt as Unconfirmed {
             return try await problem("accept", doubt.phrase)
         } catch ClientFailure.refused(let reason) {
-            let isAboutName: Bool = reason.field?.contains("externalId") == true
+            let isAboutName: Bool = reason.code == .externalIDInUse
             return try await problem(isAboutName ? "ownName" : "sold", reason.phrase)
         }
     }
@@ -160,8 +160,8 @@ struct DeviceSale: VisitorPage {
     private func register(after sold: V1.Device, as name: ExternalID, _ values: FormValues)
         async throws -> HTML
     {
-        let action: ProtoRegisterDevices = try DeviceEditor.succession(
-            of: sold, named: name, by: visitor.account)
+        let action: ProtoRegisterDevices = try await DeviceEditor.succession(
+            of: sold, named: name, by: signer)
         var buyer: Signer = signer
         buyer.isConfirmed = values["accept"] == "yes"
         let typed: String = values["ownName"]
@@ -170,10 +170,10 @@ struct DeviceSale: VisitorPage {
             receipt = try await buyer.submit(.registerDevices(action), channel: .web)
         } catch let failure as ClientFailure where !failure.isRefusal {
             // The ledger may still record it.
-            try await store.remember([(name, typed)], of: visitor.account)
+            try await store.remember(pending: name, spelled: typed, of: visitor.account, client)
             throw failure
         }
-        try await store.remember([(name, typed)], of: visitor.account)
+        try await store.remember([(name, typed)], of: visitor.account, client)
         let label: HTML = .init(user: name.text)
         let successor: DeviceID? = receipt.events.first(V1.DevicesRegistered.self)?.first
         let link: HTML = successor.map { .link(.device($0), label) } ?? label

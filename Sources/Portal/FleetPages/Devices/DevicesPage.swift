@@ -33,9 +33,10 @@ struct DevicesPage: VisitorPage {
         for device in progress.devices where progress.needsApprovals {
             list.approvals[device.id] = progress.badge(of: device)
         }
+        let naming: DeviceNaming = try await client.naming(of: visitor.account)
         let view = DevicesView(
             list: list, files: files, values: values,
-            problems: problems, notice: notice)
+            problems: problems, notice: notice, publicNames: PublicTraces.summary(naming))
         return .page(view.page)
     }
 
@@ -101,7 +102,7 @@ struct DevicesPage: VisitorPage {
         if isPreview, outcome.status != .known {
             return .page(DeviceRegistrationView(row: row, values: values).page)
         }
-        try await rememberName(of: row)
+        try await store.remember(namesIn: [outcome], of: visitor.account)
         return try await page(
             notice: DevicesView.notice(
                 outcome, name: row.externalID.text, typed: values["externalId"]))
@@ -123,13 +124,10 @@ struct DevicesPage: VisitorPage {
             try await importer.register([.success(row)])
         } catch let failure as ClientFailure where !failure.isRefusal && !isPreview {
             // The ledger may still record it.
-            try await rememberName(of: row)
+            try await store.remember(
+                pending: row.externalID, spelled: row.writtenName, of: visitor.account, client)
             throw failure
         }
         return outcome
-    }
-
-    private func rememberName(of row: DeviceRow) async throws {
-        try await store.remember([(row.externalID, row.writtenName)], of: visitor.account)
     }
 }

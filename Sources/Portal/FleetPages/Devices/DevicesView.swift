@@ -15,6 +15,8 @@ struct DevicesView {
     /// The empty name has a problem of the whole form.
     var problems: [String: String] = [:]
     var notice = HTML.empty
+    /// The warning about names that strangers can guess.
+    var publicNames: Phrase?
 
     var page: PortalPage {
         let mayAdd = list.owners.first?.roles.contains(.devices) == true
@@ -23,11 +25,12 @@ struct DevicesView {
             table = .notice(tr("No devices are registered yet."), .neutral)
         }
         let add = HTML.linkButton("#more", tr("Add devices"), icon: .plus)
+        let warning: HTML = publicNames.map { .note("\($0)") } ?? .empty
         return PortalPage(
             Phrase("Devices"), menu: .devices,
             actions: mayAdd && !table.isEmpty ? add : .empty,
             hasProblems: !problems.isEmpty,
-            body: notice + table + (mayAdd ? .split(registration, aside: upload) : .empty)
+            body: notice + table + warning + (mayAdd ? .split(registration, aside: upload) : .empty)
                 + (files.map { JobListView(model: $0).card } ?? .empty))
     }
 

@@ -42,7 +42,7 @@ extension JobPage {
         for (owner, devices) in Dictionary(grouping: found.devices, by: \.owner) {
             guard let owner else { continue }
             let names: [ExternalID] = devices.compactMap { ExternalID($0.name) }
-            try await jobs.context.store.remember(names.map { ($0, $0.text) }, of: owner)
+            try await jobs.context.store.remember(names.map { ($0, $0.text) }, of: owner, client)
         }
     }
 

@@ -35,14 +35,9 @@ struct PlatformDirectory: Sendable {
 
     func devices(_ ids: [ExternalID], of owner: AccountID) async throws -> [ExternalID: NamedDevice]
     {
-        let hashes: [Digest] = ids.map { DeviceNaming.hash(of: $0, owner: owner) }
-        let known: [Digest: ResolvedDevice] = try await client.resolve(hashes)
-        var found: [ExternalID: NamedDevice] = [:]
-        // The ledger cannot check a hash, so another account may have registered this one.
-        for (id, hash) in zip(ids, hashes) where known[hash]?.owner == owner {
-            found[id] = known[hash].map { NamedDevice(id: $0.id, owner: owner, hash: hash) }
+        try await client.devices(named: ids, of: owner).mapValues {
+            NamedDevice(id: $0.id, owner: owner, hash: $0.nameHash)
         }
-        return found
     }
 
     func device(number text: String) async throws -> NamedDevice? {
@@ -77,9 +72,7 @@ struct PlatformDirectory: Sendable {
         for batch in rows.batched(upTo: DeviceImport.batchSize) {
             try await importer.register(batch.map { .success($0) })
         }
-        let present: [DeviceRow] = outcomes.filter { $0.device != nil }.compactMap(\.row)
-        try await store.remember(
-            present.map { ($0.externalID, $0.writtenName) }, of: signer.account)
+        try await store.remember(namesIn: outcomes, of: signer.account)
         return outcomes
     }
 }

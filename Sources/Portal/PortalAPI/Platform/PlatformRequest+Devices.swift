@@ -23,9 +23,9 @@ extension PlatformRequest {
         let names: Set<String> = [row.writtenName, row.meterSerial ?? row.writtenName]
         for (name, other) in try await directory.devices(named: names, of: account)
         where try await load(other.id).record.value.status == .active {
-            if other.hash == DeviceNaming.hash(of: row.externalID, owner: account) {
+            if try await client.latestNaming(of: account).isName(row.externalID, of: other.hash) {
                 // Completes an earlier request that became final after its timeout.
-                try await store.remember([(row.externalID, row.writtenName)], of: account)
+                try await store.remember([(other.hash, row.writtenName)], of: account)
                 try await KeptProfiles.deliverEarlier(signer)
             }
             throw Self.duplicate(name)
@@ -49,7 +49,7 @@ extension PlatformRequest {
         var changes: [String: String] = body.json.members.filter { $0.value != .null }
             .mapValues(\.cell).filter { $0.value != shown[$0.key] ?? "" }
         changes["projectName"] = changes["projectName"] ?? changes["siteName"]
-        try requireSameNames(device, PlatformFields(changes))
+        try await requireSameNames(device, PlatformFields(changes))
         var details: ProtoDeviceDetails = try details(of: device, after: changes)
         var profiles: [Profile] = []
         changes = changes.filter { PlatformFields.privateDeviceFields.contains($0.key) }
@@ -83,10 +83,10 @@ extension PlatformRequest {
         return try await changed(device.record.id)
     }
 
-    private func requireSameNames(_ device: PlatformDevice, _ changes: PlatformFields) throws {
+    private func requireSameNames(_ device: PlatformDevice, _ changes: PlatformFields) async throws
+    {
         if let id = changes["externalId"].flatMap(ExternalID.init(platformName:)),
-            DeviceNaming.hash(of: id, owner: device.owner)
-                != Digest(bytes: device.record.value.externalIDHash)
+            try await client.device(named: id, of: device.owner)?.id != device.record.id
         {
             throw PlatformError(.conflict, "A device's externalId cannot be changed.")
         }

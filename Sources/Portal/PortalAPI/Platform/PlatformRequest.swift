@@ -131,9 +131,8 @@ struct PlatformRequest: Sendable {
 
     /// Finds the usual name, an external id, without a request to the node.
     private func namedDevice() async throws -> NamedDevice? {
-        if let hash = ExternalID(platformName: name).map({
-            DeviceNaming.hash(of: $0, owner: account)
-        }) {
+        let naming: DeviceNaming = try await client.latestNaming(of: account)
+        for hash in ExternalID(platformName: name).map(naming.hashes) ?? [] {
             let id: DeviceID? = try await chain.read { pages in
                 try pages.message(ProtoReferenceValue.self, for: .externalID(hash)).map {
                     DeviceID($0.number)

@@ -92,8 +92,15 @@ struct PlatformUpload {
         let records: [DeviceID: V1.Device] = try await signer.client.devices(known.values.map(\.id))
         var holders: [String: Digest] = known.filter { records[$0.value.id]?.status == .active }
             .mapValues(\.hash)
-        return rows.filter { row in
-            let own: Digest = DeviceNaming.hash(of: row.externalID, owner: job.account)
+        let naming: DeviceNaming = try await signer.client.latestNaming(of: job.account)
+        return try rows.filter { row in
+            let existing: Digest? = known[row.writtenName.lowercased()].map(\.hash)
+            let own: Digest =
+                if let existing, naming.isName(row.externalID, of: existing) {
+                    existing
+                } else {
+                    try naming.newHash(of: row.externalID)
+                }
             if let name = names(row).first(where: { holders[$0] != nil && holders[$0] != own }) {
                 let problem: Phrase = Phrase(
                     "Another device has “{name}” as its name or serial number.",

@@ -28,14 +28,11 @@ extension PlatformImport {
                 rows.map(\.row), by: signer, channel: .csv, acceptsDoubts: acceptsDoubts)
             {
                 // A device that has moved may have been changed since.
-                guard let index = byLine[outcome.line], let row = outcome.row,
-                    reports[index].named == nil
+                guard let index = byLine[outcome.line], reports[index].named == nil
                 else { continue }
                 reports[index].problem = outcome.refusal?.problem
-                reports[index].named = outcome.device.map {
-                    NamedDevice(
-                        id: $0, owner: owner,
-                        hash: DeviceNaming.hash(of: row.externalID, owner: owner))
+                reports[index].named = outcome.device.flatMap { id in
+                    outcome.nameHash.map { NamedDevice(id: id, owner: owner, hash: $0) }
                 }
             }
         } catch ClientFailure.refused(let reason) {

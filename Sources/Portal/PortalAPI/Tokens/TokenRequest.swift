@@ -45,11 +45,10 @@ struct TokenRequest: Sendable {
     func findDevice() async throws -> DeviceResponse {
         let owner = try await account(requiringAnyOf: [.devices, .metering])
         let text = parameter("externalId")
-        guard let hash = ExternalID(written: text).map({ DeviceNaming.hash(of: $0, owner: owner) }),
+        guard let name = ExternalID(written: text),
+            let hash = try await context.client.devices(named: [name], of: owner)[name]?.nameHash,
             let device = try await context.client.first(
-                ListResource.devices(externalIdHash: hash).withJSON),
-            // The ledger cannot check a hash, so another account may have registered this one.
-            device.owner == owner
+                ListResource.devices(externalIdHash: hash).withJSON)
         else { throw TokenProblem(.notFound, "\(owner) has no device with the id \(text).") }
         return DeviceResponse(device: device)
     }

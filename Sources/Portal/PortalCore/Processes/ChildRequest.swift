@@ -10,15 +10,21 @@ package struct ChildRequest: Codable, Sendable {
     package let folder: String
     private let publicURL: String
     private let memberURL: String
+    private let portalPass: String?
     private let taskName: String
     private let encodedTask: Data
 
-    package var client: NodeClient { NodeClient(publicURL: publicURL, memberURL: memberURL) }
+    package var client: NodeClient {
+        var client: NodeClient = .init(publicURL: publicURL, memberURL: memberURL)
+        client.nameAccess = portalPass.map(NameAccess.init(portalPass:))
+        return client
+    }
 
     init<Work: ChildTask>(_ task: Work, _ context: PortalContext) throws {
         folder = context.folder
         publicURL = context.client.publicURL
         memberURL = context.client.memberURL
+        portalPass = context.client.nameAccess?.portalPass
         taskName = Work.name
         encodedTask = try JSONEncoder().encode(task)
     }

@@ -11,8 +11,37 @@ extension PortalStore {
     /// searcher's own names is quicker.
     static let commonTextMatches: Int = 5_000
 
+    /// Stores the names of registered devices, under whichever kind of hash each one has.
+    package func remember(
+        _ names: [(id: ExternalID, spelled: String)], of account: AccountID, _ client: NodeClient
+    ) async throws {
+        let found: [ExternalID: ResolvedDevice] = try await client.devices(
+            named: names.map(\.id), of: account)
+        try await remember(
+            names.compactMap { id, spelled in found[id].map { ($0.nameHash, spelled) } },
+            of: account)
+    }
+
+    /// Stores the name of a device that the ledger may still record.
+    package func remember(
+        pending id: ExternalID, spelled: String, of account: AccountID, _ client: NodeClient
+    ) async throws {
+        // Without a secret, nothing was sent.
+        guard let hash = try? await client.latestNaming(of: account).newHash(of: id) else { return }
+        try await remember([(hash, spelled)], of: account)
+    }
+
+    /// Stores the names of the devices that an import has registered or found.
+    package func remember(namesIn outcomes: [DeviceOutcome], of account: AccountID) async throws {
+        let names: [(hash: Digest, spelled: String)] = outcomes.compactMap { outcome in
+            guard let hash = outcome.nameHash, let row = outcome.row else { return nil }
+            return (hash, row.writtenName)
+        }
+        try await remember(names, of: account)
+    }
+
     /// Stores names. A device keeps the first spelling of its name.
-    package func remember(_ names: [(id: ExternalID, spelled: String)], of account: AccountID)
+    package func remember(_ names: [(hash: Digest, spelled: String)], of account: AccountID)
         async throws
     {
         guard !names.isEmpty else { return }
@@ -20,8 +49,8 @@ extension PortalStore {
             let last = try Int64.fetchOne(db, sql: "SELECT max(id) FROM device_name") ?? 0
             let insert = try db.cachedStatement(
                 sql: "INSERT OR IGNORE INTO device_name (hash, account, name) VALUES (?, ?, ?)")
-            for (id, spelled) in names {
-                let hash = Data(DeviceNaming.hash(of: id, owner: account).bytes)
+            for (digest, spelled) in names {
+                let hash: Data = .init(digest.bytes)
                 try insert.execute(arguments: [
                     hash, Int64(bitPattern: account.rawValue), spelled.limited(to: 100),
                 ])

@@ -132,9 +132,7 @@ private struct JobRecorder {
                 counts.known += outcomes.count { $0.status == .known }
                 counts.recorded += outcomes.count { $0.entry != nil }
                 numbers += outcomes.compactMap { NumberedDevice($0, owner: owner) }
-                let present = outcomes.filter { $0.device != nil }.compactMap(\.row)
-                try await context.store.remember(
-                    present.map { ($0.externalID, $0.writtenName) }, of: owner)
+                try await context.store.remember(namesIn: outcomes, of: owner)
             }
             counts.refused = refused.summary.count
             try await context.store.note(clients: [], refused: refused.byOwner, ofJob: job.id)

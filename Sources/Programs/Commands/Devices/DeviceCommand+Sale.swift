@@ -67,8 +67,8 @@ extension DeviceCommand {
                 throw ValidationError("--external-id: that is not a valid id of a device")
             }
             let sold = try await signing.client.get(.device(id))
-            let action: ProtoRegisterDevices = try DeviceEditor.succession(
-                of: sold, named: name, by: signing.account())
+            let action: ProtoRegisterDevices = try await DeviceEditor.succession(
+                of: sold, named: name, by: signing.signer())
             let warning: Phrase? = try await DeviceEditor.warning(
                 beforeSelling: sold, signing.client)
             if let warning { try question.show("\(warning)") }

@@ -37,6 +37,8 @@ extension DeviceCommand {
         @OptionGroup var given: DescribedOptions<Self>
         @Option(help: "Only the device with this id in --owner's own system.") var externalId:
             String?
+        @OptionGroup var nameKey: NameKeyOption
+        @OptionGroup var port: MemberPortOption
 
         func line(_ item: V1.Device) -> String {
             "\(item.id)  \(item.owner)  \(item.status)  \(item.country)  \(item.kind)  "
@@ -45,7 +47,7 @@ extension DeviceCommand {
                 + (item.suspension == nil ? "" : "  (suspended)")
         }
 
-        func list(of query: inout ListQuery<Item>) throws -> ListResource<V1.Device> {
+        func list(of query: inout ListQuery<Item>) async throws -> ListResource<V1.Device> {
             guard let externalId else { return list(of: &query, below: .deviceOwner) }
             guard case .number(let owner) = query[.deviceOwner] else {
                 throw ValidationError("--external-id needs --owner, the account that assigned it")
@@ -55,8 +57,13 @@ extension DeviceCommand {
                     "--external-id: 1 to 64 letters, digits, _, - or blanks, not "
                         + externalId)
             }
-            query[.deviceOwner] = nil
-            return .devices(externalIdHash: DeviceNaming.hash(of: id, owner: AccountID(owner)))
+            let client: NodeClient = try nameKey.client(
+                Output.client(publicURL: options.node.publicURL, memberURL: port.memberURL))
+            let device: V1.Device? = try await client.device(named: id, of: AccountID(owner))
+            if device == nil, let advice = try await nameKey.advice(about: .init(owner), client) {
+                throw ValidationError(advice)
+            }
+            return .devices(externalIdHash: device?.externalIdHash ?? .zero)
         }
     }
 

@@ -11,7 +11,7 @@ protocol ListCommand: DescribedCommand {
     var options: ListOptions { get }
     var given: DescribedOptions<Self> { get }
     /// The list to request. Removes any filter that its path already implies from the query.
-    func list(of query: inout ListQuery<Item>) throws -> ListResource<Row>
+    func list(of query: inout ListQuery<Item>) async throws -> ListResource<Row>
     /// Formats an item as text.
     func line(_ item: Row) -> String
 }
@@ -48,7 +48,7 @@ extension ListCommand {
         if let series = query.seriesOfAnotherVintage {
             throw ValidationError("--vintage is not the year of \(series)")
         }
-        var list = try list(of: &query)
+        var list = try await list(of: &query)
         for filter in Item.list.filters where query[filter.facet] != nil {
             list = ListResource(list.path, [filter.name: texts[filter.facet]])
         }

@@ -29,7 +29,8 @@ extension NodeRunner {
         let node: HostNode = HostNode(host, store, profiles)
         let context: PortalContext = try PortalFiles.open(
             configuration, shares: ports.shares,
-            survey: StoredSurvey(store: store, clock: .command), logger: logger)
+            survey: StoredSurvey(store: store, clock: .command),
+            pass: host.gateway.portalPass, logger: logger)
         try context.store.listErasures { erasures.add($0) }
         if configuration.signingWord?.givesUpLostBlocks == true,
             var note = RestoreNote(in: context.folder)
@@ -113,7 +114,8 @@ enum PortalFiles {
     /// Opens the portal's files, and makes them where they are missing.
     static func open(
         _ configuration: NodeConfiguration, shares: ShareBook = ShareBook(),
-        survey: (any DeviceSurvey)? = nil, logger: Logger = Logger(label: "drec")
+        survey: (any DeviceSurvey)? = nil, pass: String? = nil,
+        logger: Logger = Logger(label: "drec")
     )
         throws -> PortalContext
     {
@@ -123,6 +125,7 @@ enum PortalFiles {
             publicURL: address(configuration.publicHost, configuration.publicPort),
             memberURL: address(configuration.memberHost, configuration.memberPort), clock: .command)
         client.localSurvey = survey
+        client.nameAccess = pass.map(NameAccess.init(portalPass:))
         return try PortalContext(folder: folder, client: client, shares: shares, logger: logger)
     }
 

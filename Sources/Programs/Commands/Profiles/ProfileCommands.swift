@@ -2,6 +2,7 @@ import ArgumentParser
 import Client
 import Foundation
 import Ledger
+import Localization
 import Primitives
 import Wire
 
@@ -109,11 +110,22 @@ enum ProfileCommands<Subject: ProfileSubject> {
         func run() async throws {
             let id = try subject.id(signing)
             let key = try signing.signingKey()
+            // Comes first, because a device without a profile has these traces too.
+            if let device = subject.device { try await notePublicTraces(of: device, key) }
             let roots: [Digest] =
                 if let root { [root] } else { try await Subject.allRoots(id, signing.client) }
             let latest: Digest = try required(roots.first, of: id)
             try await signing.client.eraseProfiles(roots, by: key)
             say("erased", latest, signing.node)
+        }
+
+        private func notePublicTraces(of id: DeviceID, _ key: any AccountKey) async throws {
+            let client: NodeClient = signing.client.findingNames(with: key)
+            guard let device = try await client.find(.device(id)) else { return }
+            let count: Int = try await client.naming(of: device.owner).plainDevices
+            for sentence in PublicTraces.sentences(of: device, plainDevices: count) {
+                Output.note("\(sentence)")
+            }
         }
     }
 

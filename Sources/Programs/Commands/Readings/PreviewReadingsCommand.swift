@@ -10,16 +10,17 @@ struct PreviewReadingsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "preview", abstract: "Preview how a file of readings will be imported.",
         discussion: """
-            Nothing is recorded, and no key is needed. For each device: the first and the last \
+            Nothing is recorded. For each device: the first and the last \
             time, the energy, and the best day in hours at full power, typically 3 to 8.
 
-            Example: drec readings preview reads.csv --account A2
+            Example: drec readings preview reads.csv --key developer.key --account A2
             """)
     @OptionGroup var member: MemberOptions
     @Option(
         name: .customLong("account"),
         help: "Account that the devices belong to, or environment DREC_ACCOUNT.")
     var accountText: String = ProcessInfo.processInfo.environment["DREC_ACCOUNT"] ?? ""
+    @OptionGroup var nameKey: NameKeyOption
     @Argument(help: "The file.") var file: String
     @OptionGroup var reading: ReadFileOptions
     @Option(help: "Save the options for this kind of file under a name, for --as.") var save:
@@ -32,7 +33,9 @@ struct PreviewReadingsCommand: AsyncParsableCommand {
         guard let account = AccountID(argument: accountText) else {
             throw ValidationError("--account is missing: whose devices these are, such as A2")
         }
-        var recorded = RecordedReads(client: member.client, owner: account)
+        var recorded = RecordedReads(client: try nameKey.client(member.client), owner: account)
+        let advice: String? = try await nameKey.advice(about: account, member.client)
+        if let advice { Output.note(advice) }
         recorded.usesMemberPort = false
         let summary: ReadSummary = try await reading.openChecked(file, &recorded)
         let reads: ReadFile = summary.reads
@@ -52,7 +55,7 @@ struct PreviewReadingsCommand: AsyncParsableCommand {
         for (id, series) in devices.prefix(member.node.json ? .max : Self.shownDevices) {
             let device = try await recorded.device(id)
             let line = DevicePreview(
-                id, series, in: reads, device: device)
+                id, series, in: reads, device: device, mayBeHidden: advice != nil)
             if member.node.json { told.append(line.json) } else { Output.line(line.sentence) }
         }
         if member.node.json { Output.json(summary.json(devices: told)) }
@@ -65,7 +68,10 @@ struct PreviewReadingsCommand: AsyncParsableCommand {
             Output.line("and \((devices.count - Self.shownDevices).counted("more device"))")
         }
         let command = reads.submitCommand(
-            for: file, adding: member.words + ["--account", "\(account)", "--key", "KEYFILE"])
+            for: file,
+            adding: member.words + [
+                "--account", "\(account)", "--key", nameKey.key.isEmpty ? "KEYFILE" : nameKey.key,
+            ])
         Output.line("Nothing was recorded. To record it: \(command)")
     }
 }

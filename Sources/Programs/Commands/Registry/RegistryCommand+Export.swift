@@ -31,7 +31,7 @@ extension RegistryCommand {
         var deviceCode: RegistryCode?
         @Option(help: "The registry's account that gets the certificates.")
         var recipientAccount: RegistryCode?
-        @Option(help: "Your table of devices, so that the files have your own ids.")
+        @Option(help: "Your table of devices, so that the files have your own ids. Needs a key.")
         var devices: String?
         @Option(help: "The facility's time zone, in which the request's period is written.")
         var timeZone: String?
@@ -40,8 +40,12 @@ extension RegistryCommand {
         @OptionGroup var port: MemberPortOption
 
         func run() async throws {
-            var export: RegistryExport = .init(
-                eacs.range, Output.client(publicURL: node.publicURL, memberURL: port.memberURL))
+            var client: NodeClient = Output.client(
+                publicURL: node.publicURL, memberURL: port.memberURL)
+            if devices != nil {
+                client = try NameKeyOption.client(client, key: key ?? NameKeyOption.defaultKey)
+            }
+            var export: RegistryExport = .init(eacs.range, client)
             export.zone = try timeZone.map { try TimeZoneOption.zone(named: $0) }
             export.names = try devices.map { try DeviceNames($0) }
             export.facility = deviceCode?.description

@@ -24,7 +24,7 @@ extension NodeClient {
                     effective: Timestamp(found.effective[row]),
                     meterClaimedUntil: claimed == 0 ? nil : Timestamp(claimed),
                     page: found.page[row], latitudeHundredths: found.latitudeHundredths[row],
-                    source: found.source[row])
+                    source: found.source[row], nameHash: batch[index])
             }
         }
         return devices
@@ -151,10 +151,11 @@ extension NodeClient {
     }
 
     func post<Value: Decodable>(
-        _ body: CanonicalJSON, to resource: Resource<Value>
+        _ body: CanonicalJSON, to resource: Resource<Value>, authorization: String? = nil
     ) async throws -> Value {
         let answer = try await send(
-            .post, memberURL + resource.path, body: body.canonicalBytes, type: "application/json")
+            .post, memberURL + resource.path, body: body.canonicalBytes, type: "application/json",
+            authorization: authorization)
         guard answer.status == 200 else { throw failure(answer, resource.path) }
         return try resource.decode(answer.bytes)
     }

@@ -10,6 +10,8 @@ package struct NodeClient: Sendable {
     package let clock: WallClock
     /// Set if the node runs in this process.
     package var localSurvey: (any DeviceSurvey)?
+    /// Nil if the client has no key, and so finds no device whose name is hidden.
+    package var nameAccess: NameAccess?
     /// Nil if the node is this same program, or if any version will do.
     package var versionCheck: VersionCheck?
     let transport: any NodeTransport

@@ -54,6 +54,7 @@ package struct DeviceImport {
 
     private struct Candidate {
         let row: DeviceRow
+        let hash: Digest
         let profile: Profile?
         let registration: ProtoDeviceRegistration
     }
@@ -106,20 +107,21 @@ package struct DeviceImport {
         }
     }
 
-    private mutating func device(_ id: ExternalID, _ hash: Digest) async throws -> V1.Device? {
+    private mutating func device(_ id: ExternalID) async throws -> V1.Device? {
         if let device = resolved.removeValue(forKey: id) { return device }
         // A second row of a device is compared with what the first one made of it.
         if changes.contains(where: { $0.row.externalID == id }) { try await submitChanges() }
-        return try await DeviceNaming.device(hash, signer.client)
+        return try await signer.client.device(named: id, of: signer.account)
     }
 
     /// Nil for a row that is settled: its device exists, or there is a doubt about it.
     private mutating func candidate(_ row: DeviceRow) async throws -> Candidate? {
-        let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
-        if let device = try await device(row.externalID, hash) {
+        if let device = try await device(row.externalID) {
             try await compare(row, device)
             return nil
         }
+        let naming: DeviceNaming = try await signer.client.latestNaming(of: signer.account)
+        let hash: Digest = try naming.newHash(of: row.externalID)
         var registration = ProtoDeviceRegistration()
         registration.externalIDHash = Data(hash.bytes)
         registration.details = row.details
@@ -140,7 +142,7 @@ package struct DeviceImport {
         }
         let profile = Profile(fields: fields)
         registration.details.profileRoot = profile.map { Data($0.root.bytes) } ?? Data()
-        return Candidate(row: row, profile: profile, registration: registration)
+        return Candidate(row: row, hash: hash, profile: profile, registration: registration)
     }
 
     /// Refuses a row that is probably a mistake, and returns whether it did.
@@ -193,7 +195,9 @@ package struct DeviceImport {
         if updates { try await comparison?.compareProfile(with: row.profile, signer) }
         guard let comparison, !comparison.differences.isEmpty else {
             return notify(
-                DeviceOutcome(line: row.line, row: row, status: .known, device: device.id))
+                DeviceOutcome(
+                    line: row.line, row: row, status: .known, device: device.id,
+                    nameHash: device.externalIdHash))
         }
         let doubts: [Phrase] = acceptsDoubts ? [] : try await doubts(about: comparison, row)
         guard updates, doubts.isEmpty else {
@@ -240,7 +244,8 @@ package struct DeviceImport {
                     notify(
                         DeviceOutcome(
                             line: row.line, row: row, status: .updated,
-                            device: comparison.device.id, entry: entry,
+                            device: comparison.device.id,
+                            nameHash: comparison.device.externalIdHash, entry: entry,
                             changes: comparison.differences))
                 } catch ClientFailure.refused(let reason) {
                     let first = Phrase(sentences: [
@@ -262,7 +267,7 @@ package struct DeviceImport {
             .registerDevices(.with { $0.devices = candidates.map(\.registration) })
         } report: { results in
             var profiles: [Profile] = []
-            let firsts: [Digest] = results.map { hash(of: $0.0[0]) }
+            let firsts: [Digest] = results.map { $0.0[0].hash }
             let found: [Digest: ResolvedDevice] =
                 try await isLarge ? signer.client.resolve(firsts) : [:]
             for (candidates, result) in results {
@@ -278,15 +283,11 @@ package struct DeviceImport {
         }
     }
 
-    private func hash(of candidate: Candidate) -> Digest {
-        DeviceNaming.hash(of: candidate.row.externalID, owner: signer.account)
-    }
-
     private func report(
         _ candidates: [Candidate], registeredBy receipt: FinalReceipt,
         _ found: [Digest: ResolvedDevice]
     ) throws {
-        let hash: Digest = hash(of: candidates[0])
+        let hash: Digest = candidates[0].hash
         var first: DeviceID? = receipt.events.first(V1.DevicesRegistered.self)?.first
         if first == nil { first = found[hash]?.id }
         guard let first else { throw ClientFailure.failed("the receipt names no devices") }
@@ -294,7 +295,8 @@ package struct DeviceImport {
             notify(
                 DeviceOutcome(
                     line: candidate.row.line, row: candidate.row, status: .registered,
-                    device: DeviceID(first.rawValue &+ UInt64(index)), entry: receipt.index))
+                    device: DeviceID(first.rawValue &+ UInt64(index)), nameHash: candidate.hash,
+                    entry: receipt.index))
         }
     }
 

@@ -12,14 +12,16 @@ struct DeviceLookup: Sendable {
     }
 
     private let client: NodeClient
-    private let rows: [(name: ExternalID, hash: Digest, likeness: PlantLikeness?)]
+    private let owner: AccountID
+    private let rows: [(name: ExternalID, likeness: PlantLikeness?)]
 
     /// - Parameter isWanted: whether the devices of a likeness are needed.
     init(_ rows: [DeviceRow], _ signer: Signer, isWanted: (PlantLikeness) -> Bool) {
         client = signer.client
+        owner = signer.account
         self.rows = rows.map { row in
             (
-                row.externalID, DeviceNaming.hash(of: row.externalID, owner: signer.account),
+                row.externalID,
                 PlantLikeness(row.details).flatMap { isWanted($0) ? $0 : nil }
             )
         }
@@ -27,11 +29,11 @@ struct DeviceLookup: Sendable {
 
     func run() async throws -> Found {
         var found = Found()
-        let known = try await client.resolve(rows.map(\.hash))
+        let known = try await client.devices(named: rows.map(\.name), of: owner)
         let devices = try await client.devices(known.values.map(\.id))
         var likenesses: Set<PlantLikeness> = []
-        for (name, hash, likeness) in rows {
-            if let id = known[hash]?.id {
+        for (name, likeness) in rows {
+            if let id = known[name]?.id {
                 guard let device = devices[id] else { continue }
                 found.devices[name] = device
                 if let likeness, likeness != device.details.flatMap(PlantLikeness.init) {

@@ -15,6 +15,8 @@ package struct DeviceOutcome: Sendable {
     package let row: DeviceRow?
     package let status: Status
     package var device: DeviceID?
+    /// The hash of the device's name on the ledger.
+    package var nameHash: Digest?
     package var entry: LogIndex?
     /// The differences that an update removed.
     package var changes: [Phrase] = []

@@ -28,7 +28,7 @@ package struct ClientDirectory: Sendable {
     /// Members by id and by name, in lower case.
     private var named: [String: [Member]] = [:]
     /// The members that may have devices.
-    private let owners: [AccountID]
+    private let owners: [AccountID: DeviceNaming]
     /// Hashes of registered devices: all of them, or those of the ``resolved`` ids.
     private var registered: Set<Digest> = []
     private var resolved: Set<ExternalID> = []
@@ -48,7 +48,9 @@ package struct ClientDirectory: Sendable {
                     isInFleet: !$0.roles.isEmpty,
                     devices: $0.totals.devices.counts.values.reduce(0, +))
             }
-        owners = members.filter { $0.devices != 0 }.map(\.id)
+        let namings: [DeviceNaming] = try await client.namings(
+            of: members.filter { $0.devices != 0 }.map(\.id))
+        owners = Dictionary(namings.map { ($0.owner, $0) }) { first, _ in first }
         for member in members {
             for key in Set([member.id.description, member.name].map(Self.key)) {
                 named[key, default: []].append(member)
@@ -67,7 +69,7 @@ package struct ClientDirectory: Sendable {
         let listing = Self.listingCost * members.compactMap(\.devices).reduce(0, +)
         if cost <= max(listing, UInt64(DevicePeriod.requestLimit)) {
             let found = try await client.resolve(
-                new.flatMap { id in owners.map { DeviceNaming.hash(of: id, owner: $0) } })
+                new.flatMap { id in owners.values.flatMap { $0.hashes(of: id) } })
             registered.formUnion(found.keys)
             resolved.formUnion(new)
             return
@@ -127,7 +129,7 @@ package struct ClientDirectory: Sendable {
     private mutating func members(with id: ExternalID) async throws -> [Member] {
         try await prepare(for: [id])
         return members.filter {
-            $0.devices != 0 && registered.contains(DeviceNaming.hash(of: id, owner: $0.id))
+            owners[$0.id]?.hashes(of: id).contains(where: registered.contains) == true
         }
     }
 

@@ -14,10 +14,14 @@ package struct DevicePreview {
     private let double: ExternalID?
     /// Nil if the file states its unit, which must then be corrected in the file.
     private let unitRemedy: Remedy?
+    /// Whether the caller lacks the key that would find the device.
+    private let mayBeHidden: Bool
 
     package init(
-        _ id: ExternalID, _ series: SeriesSurvey, in file: ReadFile, device: ResolvedDevice?
+        _ id: ExternalID, _ series: SeriesSurvey, in file: ReadFile, device: ResolvedDevice?,
+        mayBeHidden: Bool = false
     ) {
+        self.mayBeHidden = mayBeHidden
         (self.id, self.series, self.device) = (id, series, device)
         (kind, isUTC, double) = (file.kind(of: id), file.isUTC, file.doubles[id])
         unitRemedy = file.statesUnit ? nil : .set(.unit)
@@ -37,7 +41,10 @@ package struct DevicePreview {
     /// The likeliest mistake in these rows.
     package var doubt: ImportProblem? {
         guard let device else {
-            return ImportProblem(Phrase("The account has no device of this name."))
+            return ImportProblem(
+                mayBeHidden
+                    ? Phrase(verbatim: "It is not compared with its device, which needs --key.")
+                    : Phrase("The account has no device of this name."))
         }
         if let double {
             return ImportProblem(

@@ -46,9 +46,9 @@ package struct PaymentImport: Sendable {
             self.facts = facts
             self.rows = rows
             self.old = old
-            let hash: Digest = DeviceNaming.hash(of: rows[0].device, owner: facts.owner)
             payer = Payer(
-                device: .init(facts.id, owner: facts.owner, nameHash: hash), addsUp: addsUp,
+                device: .init(facts.id, owner: facts.owner, nameHash: facts.nameHash),
+                addsUp: addsUp,
                 payments: rows.map { $0.entry(from: sender) })
             var history: PaymentHistory = old
             history.add(payer.payments)

@@ -58,7 +58,7 @@ package struct RecordedReads: Sendable {
     var knownHashes: [ExternalID: Digest] = [:]
     /// Set if the file may have devices of the owner's clients too.
     package var clients: ClientDirectory?
-    /// The reasons why some ids could not be assigned to a client.
+    /// The reasons why some ids could not be assigned to a client or a device.
     private(set) var unclearOwners: [ExternalID: ImportProblem] = [:]
 
     package init(client: NodeClient, owner: AccountID) {
@@ -88,6 +88,7 @@ package struct RecordedReads: Sendable {
         let new: [ExternalID] = ids.filter { devices[$0] == nil && seen.insert($0).inserted }
         try await clients?.prepare(for: new)
         var hashes: [(id: ExternalID, hash: Digest)] = []
+        var names: [AccountID: [ExternalID]] = [:]
         for id in new {
             if let device = paymentImport?.resolved[id] {
                 devices[id] = device
@@ -97,23 +98,45 @@ package struct RecordedReads: Sendable {
                 devices[id] = .some(nil)
                 continue
             }
-            hashes.append((id, knownHashes[id] ?? DeviceNaming.hash(of: id, owner: owner)))
+            if let hash = knownHashes[id] {
+                hashes.append((id, hash))
+            } else {
+                names[owner, default: []].append(id)
+            }
         }
         let found = try await client.resolve(hashes.map(\.hash))
         for (id, hash) in hashes { devices[id] = .some(found[hash]) }
+        let search: NameSearch<ResolvedDevice> = try await client.search(for: names)
+        for (owner, ids) in names {
+            for id in ids { try note(search.found[id], of: id, despite: search.obstacles[owner]) }
+        }
     }
 
-    /// The device with this external id, or nil. It needs only the node's public port.
-    package mutating func device(_ id: ExternalID) async throws -> ResolvedDevice? {
-        if let known = devices[id] { return known }
-        var device: ResolvedDevice?
-        if let owner = try await owner(of: id),
-            let found = try await DeviceNaming.device(
-                knownHashes[id] ?? DeviceNaming.hash(of: id, owner: owner), client)
-        {
-            device = ResolvedDevice(found)
+    /// A secret that the node lacks concerns only the rows whose names were not found.
+    private mutating func note(
+        _ device: ResolvedDevice?, of id: ExternalID, despite obstacle: ClientFailure?
+    ) throws {
+        if device == nil, let obstacle {
+            if obstacle.isRefusal { throw obstacle }
+            unclearOwners[id] = ImportProblem(obstacle.reason)
         }
         devices[id] = .some(device)
+    }
+
+    /// The device with this external id, or nil.
+    package mutating func device(_ id: ExternalID) async throws -> ResolvedDevice? {
+        if let known = devices[id] { return known }
+        var found: V1.Device?
+        var obstacle: ClientFailure?
+        if let hash = knownHashes[id] {
+            found = try await client.first(.devices(externalIdHash: hash))
+        } else if let owner = try await owner(of: id) {
+            let search: NameSearch<V1.Device> = try await client.search(for: id, of: owner)
+            found = search.found[id]
+            obstacle = search.obstacles[owner]
+        }
+        let device: ResolvedDevice? = found.map(ResolvedDevice.init)
+        try note(device, of: id, despite: obstacle)
         return device
     }
 

@@ -19,6 +19,8 @@ package struct ResolvedDevice: Equatable, Sendable {
     var latitudeHundredths: Int32 = 0
     /// The number of its data source; nil if that and its latitude are not known.
     var source: Int?
+    /// The hash of its owner's name for it.
+    package internal(set) var nameHash: Digest = .zero
 
     /// The seconds by which its mean solar time is ahead of UTC.
     var solarOffset: Int { longitudeHundredths * 240 / 100 }
@@ -32,6 +34,6 @@ extension ResolvedDevice {
             commissioned: device.commissioned, registered: device.registered,
             effective: device.effective, meterClaimedUntil: device.meterClaimedUntil,
             latitudeHundredths: device.details?.latitudeE2 ?? 0,
-            source: device.details?.source.rawValue)
+            source: device.details?.source.rawValue, nameHash: device.externalIdHash ?? .zero)
     }
 }

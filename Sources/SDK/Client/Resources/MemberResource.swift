@@ -5,6 +5,7 @@ enum MemberResource {
     static let operation = Resource<WithJSON<V1.Operation>>("/v1/operation")
     static let dryRun = Resource<V1.RefusedRows>("/v1/dry-run")
     static let resolvedDevices = Resource<V1.ResolvedDevices>("/v1/devices/resolve")
+    static let nameSecrets: Resource<V1.NameSecrets> = .init("/v1/names/resolve")
     static let resolvedLikenesses = Resource<V1.ResolvedLikenesses>("/v1/likenesses/resolve")
     static let resolvedAssignments = Resource<V1.ResolvedAssignments>("/v1/assignments/resolve")
     static let resolvedReads = Resource<V1.ResolvedReads>("/v1/reads/resolve")

@@ -37,18 +37,18 @@ extension Business {
     /// - Parameter names: of the account's or its clients' devices. `A7/LAMP` names the owner too.
     private func devices(named names: [String], _ field: RequestField) async throws -> DeviceRanges
     {
-        let owners: [AccountID] =
-            try await [account] + client.clients(TotalsQuery(account)).map(\.account.id)
+        let clients: [V1.ClientAccount] = try await client.clients(TotalsQuery(account))
+        // The search stays among these, or a request could test the names of strangers' devices.
+        let owners: [DeviceNaming] = try await client.namings(
+            of: [account] + clients.filter { !$0.roles.isEmpty }.map(\.account.id))
         var devices: [DeviceID] = []
         for batch in names.batched(upTo: max(1, DevicePeriod.requestLimit / owners.count)) {
-            let candidates: [[Digest: AccountID]] = batch.map { Self.hashes(of: $0, among: owners) }
-            let found: [Digest: ResolvedDevice] =
-                try await client.resolve(candidates.flatMap(\.keys))
-            for (name, hashes) in zip(batch, candidates) {
-                // The ledger cannot check a hash, so a stranger may have registered it.
-                let matches: [DeviceID] = hashes.compactMap {
-                    found[$0]?.owner == $1 ? found[$0]?.id : nil
-                }
+            let parsed: [(owner: AccountID?, id: ExternalID?)] = batch.map(Self.parse)
+            let found: [ExternalID: [ResolvedDevice]] = try await client.devices(
+                named: Array(Set(parsed.compactMap(\.id))), among: owners)
+            for (name, (owner, id)) in zip(batch, parsed) {
+                let matches: [DeviceID] = (id.flatMap { found[$0] } ?? [])
+                    .filter { owner == nil || $0.owner == owner }.map(\.id)
                 guard matches.count == 1 else {
                     let shown: PhraseValue = .user(String(name.prefix(80)))
                     throw InvalidRequest([
@@ -67,13 +67,10 @@ extension Business {
         return DeviceRanges(Set(devices))
     }
 
-    private static func hashes(of name: String, among owners: [AccountID]) -> [Digest: AccountID] {
+    private static func parse(_ name: String) -> (owner: AccountID?, id: ExternalID?) {
         let parts: [String] = name.split(separator: "/", maxSplits: 1).map { String($0) }
         let named: AccountID? =
             parts.count == 2 && name.hasPrefix("A") ? AccountID(argument: parts[0]) : nil
-        guard let id = ExternalID(written: named == nil ? name : parts[1]) else { return [:] }
-        return (named.map { [$0] } ?? owners).reduce(into: [:]) {
-            $0[DeviceNaming.hash(of: id, owner: $1)] = $1
-        }
+        return (named, ExternalID(written: named == nil ? name : parts[1]))
     }
 }

@@ -35,9 +35,10 @@ extension DeviceEditor {
     }
 
     /// The buyer's step, which registers a successor with the same details and meter.
-    package static func succession(of sold: V1.Device, named name: ExternalID, by buyer: AccountID)
-        throws -> ProtoRegisterDevices
+    package static func succession(of sold: V1.Device, named name: ExternalID, by signer: Signer)
+        async throws -> ProtoRegisterDevices
     {
+        let buyer: AccountID = signer.account
         // The ledger would first object to the id and the meter, which another device has.
         if let successor = sold.successor {
             throw ClientFailure.refused(
@@ -57,8 +58,13 @@ extension DeviceEditor {
             throw ClientFailure.failed(
                 Phrase("The node describes this device in an unknown format."))
         }
+        // The ledger compares only hashes, and the name may have a plain one.
+        guard try await signer.client.device(named: name, of: buyer) == nil else {
+            throw ClientFailure.refused(FailureReason(.externalIDInUse))
+        }
+        let hash: Digest = try await signer.client.latestNaming(of: buyer).newHash(of: name)
         var registration: ProtoDeviceRegistration = .init()
-        registration.externalIDHash = Data(DeviceNaming.hash(of: name, owner: buyer).bytes)
+        registration.externalIDHash = Data(hash.bytes)
         registration.details = details
         // The profile is the seller's, who may erase it.
         registration.details.profileRoot = Data()

@@ -7,7 +7,6 @@ package struct DeviceNames {
     typealias Entry = (name: ExternalID, serial: String?)
 
     private var names: [Entry] = []
-    private var byHash: [AccountID: [Digest: Entry]] = [:]
 
     /// - Throws: where a row of the table cannot be read.
     package init(_ path: String) throws {
@@ -23,13 +22,25 @@ package struct DeviceNames {
         }
     }
 
-    mutating func entry(for device: V1.Device) -> Entry? {
-        let owner = device.owner
-        if byHash[owner] == nil {
-            byHash[owner] = Dictionary(
-                names.map { (DeviceNaming.hash(of: $0.name, owner: owner), $0) },
-                uniquingKeysWith: { first, _ in first })
+    /// - Throws: if a device's name is hidden from the client.
+    func entries(for devices: some Collection<V1.Device>, _ client: NodeClient) async throws
+        -> [DeviceID: Entry]
+    {
+        let hidden: Set<AccountID> = .init(
+            devices.filter { $0.externalIdHash.map(DeviceNaming.isPlain) == false }.map(\.owner))
+        guard hidden.isEmpty || client.nameAccess != nil else {
+            throw ClientFailure.failed("--devices needs --key: the devices' names are private")
         }
-        return device.externalIdHash.flatMap { byHash[owner]?[$0] }
+        let plain: Set<AccountID> = Set(devices.map(\.owner)).subtracting(hidden)
+        let namings: [DeviceNaming] =
+            try await client.namings(of: hidden.sorted()) + plain.map(DeviceNaming.init(plainOf:))
+        var byHash: [Digest: Entry] = [:]
+        for naming in namings {
+            if let obstacle = naming.obstacle { throw obstacle }
+            for entry in names.reversed() {
+                for hash in naming.hashes(of: entry.name) { byHash[hash] = entry }
+            }
+        }
+        return devices.reduce(into: [:]) { $0[$1.id] = $1.externalIdHash.flatMap { byHash[$0] } }
     }
 }

@@ -44,10 +44,11 @@ package struct RegistryExport {
                 "\(energy.total.thousandth) kWh of \(ranges[0].shortName) have valid readings, "
                     + "not \(ranges.kilowattHours)")
         }
-        let devices: [DeviceID: RegistryFiles.Device] = try await client.devices(
-            energy.shares.map(\.device)
-        ).mapValues { device in
-            let own: DeviceNames.Entry? = names?.entry(for: device)
+        let facts: [DeviceID: V1.Device] = try await client.devices(energy.shares.map(\.device))
+        let entries: [DeviceID: DeviceNames.Entry]? = try await names?.entries(
+            for: facts.values, client)
+        let devices: [DeviceID: RegistryFiles.Device] = facts.mapValues { device in
+            let own: DeviceNames.Entry? = entries?[device.id]
             return .init(name: own?.name.text ?? "\(device.id)", serial: own?.serial, facts: device)
         }
         if joins, zone == nil, let first = devices.min(by: { $0.key < $1.key })?.value.facts {

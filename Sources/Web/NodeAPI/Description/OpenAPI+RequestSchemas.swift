@@ -65,6 +65,24 @@ extension OpenAPI {
             "source": .described(.list(.small), "The number of its data source."),
             "page": .described(.list(.number), "The device's project page; 0 for none."),
         ]),
+        "AccountNumbers": .object(["account": .list(.natural)]),
+        "NameSecrets": .object([
+            "items": .list(
+                .object(
+                    [
+                        "account": .number,
+                        "secrets": .described(
+                            .list(
+                                .object([
+                                    "secret": .hash, "suffix": .hex,
+                                    "devices": .small,
+                                ])), "The first one is for new names."),
+                        "plainDevices": .described(.small, "Devices whose hash has no secret."),
+                        "refusal": .described(.small, "Why the key may not have the secrets."),
+                        "unknownSecretDevice": .described(
+                            .number, "An active device whose secret the node lacks."),
+                    ], optional: ["refusal", "unknownSecretDevice"]))
+        ]),
         "Likenesses": .object(["likenesses": .list(.hash)]),
         "ResolvedLikenesses": .object([
             "resolved": .described(.small, "The likenesses that fitted; request the others again."),

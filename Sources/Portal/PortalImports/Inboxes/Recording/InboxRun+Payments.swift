@@ -58,12 +58,15 @@ extension InboxRun {
         let devices: [DeviceID: V1.Device] = try await client.devices(named.values)
         let taken: [DeviceID: Int64] = try await store.connections(
             of: Array(devices.keys), at: connection.account)
+        let namings: [AccountID: DeviceNaming] = try await client.namings(
+            of: Set(devices.values.map(\.owner)).sorted()
+        ).reduce(into: [:]) { $0[$1.owner] = $1 }
         let checked: [Site] = sites.map { old in
             var site: Site = old.unlinked
             guard let device = named[site.title].flatMap({ devices[$0] }),
                 let id = ExternalID(site.title),
                 let hash = device.externalIdHash,
-                hash == DeviceNaming.hash(of: id, owner: device.owner)
+                namings[device.owner]?.isName(id, of: hash) == true
             else { return site }
             // Even without a link, this lets an erasure find the name.
             site.device = DeviceWindow.Device(device.id, owner: device.owner, nameHash: hash)

@@ -51,8 +51,9 @@ package struct DeviceMatcher: Sendable {
             """
         ) { ($0["plain"], Digest(bytes: $0.bytes("hash"))) }
         let similar: [String: Digest] = Dictionary(stored) { _, _ in nil }.compactMapValues(\.self)
+        let naming: DeviceNaming = try await client.naming(of: account)
         let candidates: [String: [Digest]] = ids.mapValues { id in
-            [DeviceNaming.hash(of: id, owner: account), similar[Self.key(id)]].compactMap(\.self)
+            naming.hashes(of: id) + [similar[Self.key(id)]].compactMap(\.self)
         }
         let found: [Digest: ResolvedDevice] =
             try await client.resolve(Array(Set(candidates.values.joined())))

@@ -24,6 +24,25 @@ extension V1 {
         }
     }
 
+    /// The secrets that hide the names of each account's devices.
+    struct NameSecrets: Response {
+        struct Secret: Response {
+            let secret: Digest
+            let suffix: String
+            let devices: Int
+        }
+
+        struct Item: Response {
+            let account: UInt64
+            let secrets: [Secret]
+            let plainDevices: Int
+            let refusal: Int?
+            let unknownSecretDevice: UInt64?
+        }
+
+        let items: [Item]
+    }
+
     /// Devices in columns. `index` is the position of a device's likeness in the request.
     struct ResolvedLikenesses: Response {
         /// The likenesses, from the first one on, whose devices fitted into the response.

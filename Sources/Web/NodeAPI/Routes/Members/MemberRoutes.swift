@@ -43,6 +43,7 @@ struct MemberRoutes: Sendable {
         }
         addSubmissions(to: &table)
         addResolving(to: &table)
+        addNames(to: &table)
         addProfiles(to: &table)
         addDocuments(to: &table)
     }

@@ -1,0 +1,37 @@
+import Ledger
+import LedgerSchema
+package import Primitives
+import Synchronization
+
+/// A client's permission to get name secrets from its node, and those that it has received.
+package final class NameAccess: Sendable {
+    private enum Proof {
+        case key(any AccountKey)
+        case portalPass(String)
+    }
+
+    private let proof: Proof
+    /// At most one for each account that has devices.
+    let received: Mutex<[AccountID: DeviceNaming]> = .init([:])
+
+    /// The node decides whose secrets the key may have.
+    package init(key: any AccountKey) { proof = .key(key) }
+
+    /// The pass opens all owners' secrets, so the portal must decide whose names a user may try.
+    package init(portalPass: String) { proof = .portalPass(portalPass) }
+
+    package var portalPass: String? {
+        if case .portalPass(let pass) = proof { pass } else { nil }
+    }
+
+    func authorization(_ client: NodeClient) async throws -> String {
+        switch proof {
+        case .portalPass(let pass): "Bearer \(pass)"
+        case .key(let key):
+            try await ProfileRequest(
+                root: NameSecret.requestRoot, time: client.clock.now, network: client.network(),
+                signedBy: key
+            ).authorization
+        }
+    }
+}
