@@ -3,20 +3,22 @@ import FormData
 import HTTPTypes
 import Hummingbird
 package import PortalAutomation
-import PortalCore
+package import PortalCore
 package import PortalKit
 
 /// The routes of logins, applications, people, settings, notifications and governance.
 package struct AccountRoutes: Sendable {
     private let pages: PageContext
     private let webhooks: (any WebhookTransport)?
+    private let scheduler: Scheduler
 
     /// The pages that the ``PageGate`` shows in place of others.
     package var entrance: any EntrancePages { logins }
 
     private var logins: LoginPages { LoginPages(pages: pages) }
 
-    package init(_ pages: PageContext, webhooks: (any WebhookTransport)?) {
+    package init(_ pages: PageContext, webhooks: (any WebhookTransport)?, scheduler: Scheduler) {
+        self.scheduler = scheduler
         self.pages = pages
         self.webhooks = webhooks
     }
@@ -70,7 +72,7 @@ package struct AccountRoutes: Sendable {
         let recovery: RecoveryPages = RecoveryPages(pages: pages)
         router.open(.get, .recover) { _, _ in recovery.page() }
         router.open(.post, .recover) { form, _ in try await recovery.recover(form) }
-        router.get(.recoverySheet) { try await recovery.sheet($0.visitor) }
+        router.getSecret(.recoverySheet) { try await recovery.sheet($0.visitor) }
         router.post(.recoverySheet) {
             try await pages.context.store.forgetSheet(of: $0.visitor.login)
             return .redirect(.overview)
@@ -85,6 +87,12 @@ package struct AccountRoutes: Sendable {
     private func addAccounts(to router: PageRouter) {
         router.get(.people) { try await PeoplePage(visit: $0).page() }
         router.post(.people) { try await PeoplePage(visit: $0).change($0.values) }
+        router.get(.restoredAccess) {
+            try await RestoredAccessPage(visit: $0, scheduler: scheduler).page()
+        }
+        router.post(.restoredAccess) {
+            try await RestoredAccessPage(visit: $0, scheduler: scheduler).confirm($0.values)
+        }
         router.get(.activity) {
             let model: ActivityModel = try await .load(
                 $0.values, of: $0.visitor.account, pages.context.store, pages.context.client)

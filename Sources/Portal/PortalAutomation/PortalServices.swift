@@ -44,7 +44,7 @@ package struct PortalServices: Service {
         connections = ConnectionService(context, scheduler)
         claims = ClaimService(context, scheduler, children, factors: factors)
         erasures = FollowErasures(jobs, node)
-        restoration = Restoration(authenticator, connections, erasures, node)
+        restoration = Restoration(authenticator, erasures, node)
         scheduler.add(restoration)
 
         for size in RecordUploads.Size.allCases {

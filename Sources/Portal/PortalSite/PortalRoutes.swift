@@ -18,7 +18,8 @@ package enum PortalRoutes {
             services.authenticator, node: services.node, settings: settings,
             sendsMail: services.channels.mailer != nil,
             sendsWebhooks: services.channels.webhooks != nil)
-        let accounts: AccountRoutes = AccountRoutes(pages, webhooks: services.channels.webhooks)
+        let accounts: AccountRoutes = AccountRoutes(
+            pages, webhooks: services.channels.webhooks, scheduler: services.scheduler)
         let router: PageRouter = PageRouter(
             port, gate: PageGate(pages: pages, entrance: accounts.entrance))
         accounts.add(to: router)

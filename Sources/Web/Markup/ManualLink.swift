@@ -28,6 +28,7 @@ package enum ManualLink {
         "/my/people": "people-and-keys", "/my/projects": "sales", "/my/readings": "meter-readings",
         "/my/recalls": "recalls", "/my/recover": "people-and-keys#if-nobody-can-log-in",
         "/my/register": "portal#get-an-account", "/my/registry": "registry-certificates",
+        "/my/restored": "back-up-and-restore#the-portal-after-a-restore",
         "/my/reports": "claims", "/my/reservations": "reservations", "/my/reviews": "reviews",
         "/my/sales": "sales", "/my/screen": "inspections#screen-readings", "/my/sell": "sales",
         "/my/sources": "sources", "/my/statements": "transfer-and-redeem",

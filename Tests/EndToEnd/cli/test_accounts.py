@@ -155,6 +155,18 @@ class AccountTests(RunningNetwork):
         self.drec("account", "keys", "remove", owner[1], *owner, code=REFUSED, says="210")
         self.assertEqual(len(self.json("account", "keys", "list", account)["items"]), 1)
 
+    def test_a_new_account_and_each_takeover_get_a_takeover_key_of_their_own(self):
+        account, owner = self.register("buyer")
+        takeover = owner[1].removesuffix(".key") + "-takeover.key"
+        for name in "second", "third":
+            self.assertEqual(stat.S_IMODE(os.stat(takeover).st_mode), 0o600)
+            take = ["account", "take-over", "--new-key", self.path(f"{name}.key"), "--account", account]
+            self.drec(*take, "--key", owner[1], code=REFUSED)
+            self.assertFalse(os.path.exists(self.path(f"{name}-takeover.key")))
+            told = self.drec(*take, "--key", takeover).stderr
+            takeover = self.path(f"{name}-takeover.key")
+            self.assertIn(takeover, told)
+
     def test_bad_keys(self):
         account, owner = self.register("buyer")
         for roles in ("king", "", ",", "admin;devices"):

@@ -101,6 +101,8 @@ class Client:
 
     def __init__(self, port):
         self.port, self.cookies, self.headers = port, {}, {}
+        #: Typed whenever a form asks for it again. None leaves the question to the test.
+        self.password = PASSWORD
 
     def connect(self):
         return http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
@@ -125,6 +127,13 @@ class Client:
         if self.check:
             self.check(self.port, method, path, answer.status, answer.getheader("Content-Type", ""), content)
         text = content.decode(errors=errors)
+        sent = values or {}
+        if path == "/my/you" and sent.get("new") and answer.status < 400:
+            self.password = sent["new"]
+        waiting = re.search(r'name="waitingForm" value="(\w+)"', text)
+        if waiting and self.password and "waitingForm" not in sent:
+            return self.ask("POST", path, {"waitingForm": waiting.group(1), "password": self.password}, headers and {
+                name: value for name, value in headers.items() if name != "Content-Type"})
         if "?answer=" in (answer.getheader("Location") or ""):
             return self.ask("GET", answer.getheader("Location"))
         return answer.status, answer.getheader("Location") or "", text

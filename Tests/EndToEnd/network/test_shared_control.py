@@ -144,7 +144,7 @@ def test_three_members_replace_a_stolen_initiative():
     assert "refusal 816" in drec("account", "suspend", "A5", "--key", f"{members.keys}/heir.key", "--account", "A1",
                           code=1).stderr
     assert [item["parameters"]["dayFactorPPM"] for item in observer.pages("/v1/parameters")] == [1_500_000]
-    assert "no takeover key for A1" in drec("node", "status").stdout
+    assert "no takeover key" not in drec("node", "status").stdout
 
     form = {"power": "policy", "buyerFee": "1.5"}
     assert person.ask("POST", "/my/network", {**form, "buyerFee": "much"})[0] == 422

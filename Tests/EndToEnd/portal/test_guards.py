@@ -9,6 +9,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import signal
 import sqlite3
 import time
@@ -88,10 +89,11 @@ class AccessTests(GuardCase):
             self.colleague(person, f"guest-of-{name}", "metering")
         question = words(ann.ask("POST", "/my/people", self.ending(ann, "eve"))[2])
         self.assertRegex(
-            question, r"also created: logger of eve \(API token\) and Monthly order\..*invited guest-of-eve"
+            question, r"Keep logger of eve \(API token\).*Keep Monthly order.*Also end the access of guest-of-eve"
         )
         ann.ask("POST", "/my/people", {**self.ending(ann, "eve"), "sure": "yes"})
-        ann.ask("POST", "/my/people", {**self.ending(ann, "kim"), "sure": "yes", "made": "keep"})
+        boxes = re.findall(r'name="(keep-\w+)"', ann.ask("POST", "/my/people", self.ending(ann, "kim"))[2])
+        ann.ask("POST", "/my/people", {**self.ending(ann, "kim"), "sure": "yes", **dict.fromkeys(boxes, "yes")})
         statuses = [
             self.send(token, f"/v1/acting/{account}/transfers", "{}")[0]
             for token in (tokens["eve"], tokens["kim"], own)
@@ -103,6 +105,78 @@ class AccessTests(GuardCase):
         self.assertIn("Ended the access of eve , logger of eve (API token) and Monthly order ann", activity)
         # The key file, Ann, two guests, Kim's order, and two tokens with their upload keys.
         self.assertIn("uses 9 of its 32 keys", words(ann.ask("GET", "/my/people")[2]))
+
+    def test_no_way_of_removing_an_administrator_leaves_their_keys_delegations_or_recovery(self):
+        account, owner, ann = self.company("boss")
+        before = self.json("account", "show", account)
+        for way in "page", "command", "replacement":
+            leaver, spare, sheet = (self.path(f"{way} {name}.key") for name in ("leaver", "spare", "sheet"))
+            self.drec("account", "keys", "add", leaver, "--roles", "all", *owner)
+            as_leaver, as_spare = (["--key", key, "--account", account] for key in (leaver, spare))
+            self.drec("account", "keys", "add", spare, "--roles", "admin", *as_leaver)
+            self.drec("account", "delegation", "set", "A1", "--roles", "trading", *as_leaver)
+            self.drec("key", "new", sheet)
+            self.drec("account", "recover", "--takeover-key", sheet, *as_spare)
+            key = self.drec("key", "show", leaver).stdout.strip()
+            # A removal that the ledger refuses records nothing.
+            self.drec("account", "keys", "remove", key, "0" * 64, *owner, code=1)
+            self.drec("account", "keys", "remove", key, *as_spare, "--added", "maybe", code=64)
+            self.assertTrue(self.json("account", "show", account)["recovery"]["pendingKey"])
+            added = []
+            if way == "page":
+                self.assertIn("will be cancelled", ann.ask("POST", "/my/people", {"remove": key})[2])
+                ann.ask("POST", "/my/people", {"remove": key, "sure": "yes"})
+            elif way == "command":
+                self.drec("account", "keys", "remove", key, *owner)
+            else:
+                self.drec("account", "keys", "add", self.path("heir.key"), "--roles", "all", "--remove", key, *owner)
+                added = [self.drec("key", "show", self.path("heir.key")).stdout.strip()]
+            after = self.json("account", "show", account)
+            self.assertEqual((after["keys"], after["delegates"]), (before["keys"] + added, []), way)
+            self.assertIsNone((after.get("recovery") or {}).get("pendingKey"), way)
+
+    def test_a_sponsors_proposal_ends_with_its_key_and_replacing_ones_own_key_keeps_the_others(self):
+        sponsor, owner = self.register("aggregator")
+        if self.json("account", "show", sponsor)["status"] == "pending":
+            self.drec("account", "approve", sponsor, *self.initiative)
+        client, as_client = self.register("developer", sponsor=owner)
+        self.drec("account", "recover", "--allow-recovery", "yes", *as_client)
+        meter, successor, sheet = (self.path(f"{sponsor} {name}.key") for name in ("meter", "next", "sheet"))
+        self.drec("key", "new", sheet)
+        self.drec("account", "recover", "--owner", client, "--takeover-key", sheet, *owner)
+        self.drec("account", "keys", "add", meter, "--roles", "metering", *owner)
+        self.drec("account", "keys", "add", successor, "--roles", "all", *owner)
+        as_successor = ["--key", successor, "--account", sponsor]
+        old = self.drec("key", "show", owner[1]).stdout.strip()
+        self.drec("account", "keys", "remove", old, *as_successor, code=1, says="--added")
+        self.drec("account", "keys", "remove", owner[1], *as_successor)
+        self.assertEqual(len(self.json("account", "show", sponsor)["keys"]), 2)
+        self.assertIsNone(self.json("account", "show", client)["recovery"]["pendingKey"])
+        self.drec("account", "keys", "remove", old, "--added", "end", *as_successor)
+        self.assertEqual(len(self.json("account", "show", sponsor)["keys"]), 1)
+
+    def test_an_old_session_gives_no_access_without_the_password_and_keeps_its_input(self):
+        account, _, ann = self.company("idle")
+        ann.password = None
+        keys = self.json("account", "show", account)["keys"]
+        self.change_file("UPDATE session SET password_time = password_time - 600")
+        token = {"do": "program", "program": "Typed name", "lent": "most", "days": "365"}
+        for path, form in (
+            ("/my/people", {"name": "Thief", "role": "all"}), ("/my/people", {"delegate": "A1", "lent": "most"}),
+            ("/my/orders", {"deed": "transfer", "share": "100", "to": "A1"}), ("/my/webhooks", {"do": "add"}),
+            ("/my/sources", {"vendor": "inbox:counters", "name": "Logger"}), ("/my/sources/1", {"do": "secret"}),
+            ("/my/keys", {"do": "admit"}), ("/my/sales", {"do": "account-recover"}), ("/my/sheet", None),
+            ("/my/people", token),
+        ):
+            status, _, page = ann.ask("POST" if form else "GET", path, form)
+            self.assertEqual((status, "waitingForm" in hidden(page)), (403, True), path)
+        self.assertEqual(ann.ask("POST", "/my/people", {**hidden(page), "password": "wrong"})[0], 403)
+        self.assertEqual(self.change_file("SELECT count FROM failed_entry WHERE login = 'idle'"), [(1,), (1,)])
+        self.assertEqual(self.json("account", "show", account)["keys"], keys)
+        made = ann.ask("POST", "/my/people", {**hidden(page), "password": PASSWORD})[2]
+        self.assertRegex(made, r"(?s)drec_[0-9a-f]{64}.*Typed name")
+        self.assertEqual(ann.ask("POST", "/my/people", {**hidden(page), "password": PASSWORD})[0], 409)
+        self.assertTrue(ann.token("second"))
 
     def test_expired_invitations_make_room_for_new_keys(self):
         account, _, ann = self.company("full")
@@ -186,6 +260,59 @@ class AccessTests(GuardCase):
     def test_a_login_of_an_earlier_access_says_what_to_do(self):
         _, owner, _ = self.company("forgetful")
         self.assertIn("end that access", Client(self.port).join(self.invite("again", owner), "forgetful")[2])
+
+
+class LostBlocksTests(GuardCase):
+    def test_nothing_restored_signs_until_an_administrator_whom_the_operator_names_confirms_it(self):
+        account, owner, ann = self.company("ann")
+        tokens = {name: ann.token(name) for name in ("kept", "ended")}
+        for name in "eve", "kim":
+            self.colleague(ann, name, "all")
+        inbox = ann.ask("POST", "/my/sources", {"vendor": "inbox:counters", "name": "Logger"})[1]
+        secret = re.search(r"drecin_\w+", ann.ask("GET", inbox)[2]).group()
+        ann.ask("POST", "/my/orders", {"deed": "transfer", "share": "100", "to": "A1"})
+        self.drec("key", "new", self.path("sheet.key"))
+        self.drec("account", "recover", "--takeover-key", self.path("sheet.key"), *owner)
+        self.network.kill()
+        self.change_file("UPDATE standing_order SET next = 86400 * 40, note = ''")
+        backup = [self.path("monday"), "--keys", self.path("vault")]
+        self.drec("node", "backup", *backup, "--config", self.config)
+        shutil.rmtree(self.path("net/node-0"))
+        self.drec("node", "restore", *backup, "--to", self.path("net/node-0"), says="drec portal unlock")
+        self.network.start(flags=["--resume-signing", "--give-up-lost-blocks"])
+        poll("the portal answers", self.portal_answers)
+
+        def log_in(login):
+            person = Client(self.port)
+            return person, poll("the portal has caught up", lambda: (
+                answer := person.ask("POST", "/my/login", {"login": login, "password": PASSWORD}))[0] != 503 and answer)
+
+        def statuses():
+            headers = {"Authorization": f"Bearer {secret}"}
+            write = Client(self.port).ask("POST", "/write", body="roof total=5", headers=headers)[0]
+            path = f"/v1/acting/{account}/transfers"
+            return [*(self.send(token, path, "{}")[0] for token in tokens.values()), write]
+
+        self.assertIn("your login is paused", log_in("ann")[1][2])
+        self.assertEqual(statuses(), [503, 503, 503])
+        self.assertEqual(self.send(tokens["kept"], "/api/auth/login", json.dumps({"password": tokens["kept"]}))[0], 503)
+        self.drec("portal", "unlock", "ann", "--config", self.config)
+        ann, _ = log_in("ann")
+        ann.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": "quite another long phrase 77 zebra"})
+        self.assertEqual(ann.ask("GET", "/my")[1], "/my/restored")
+        page = ann.ask("GET", "/my/restored")[2]
+        labels = re.findall(r'(?s)<label[^>]*f-(confirm-\w+)"[^>]*>(.*?)</label>', page)
+        boxes = {words(label).strip(): name for name, label in labels}
+        self.assertEqual(len(boxes), 6, boxes)
+        self.assertEqual(self.change_file("SELECT next, note FROM standing_order"), [(86_400 * 40, "")])
+        ticked = [name for label, name in boxes.items() if not label.startswith(("ended", "eve"))]
+        ann.ask("POST", "/my/restored", dict.fromkeys(ticked, "yes"))
+        self.assertEqual(statuses(), [422, 503, 204])
+        self.assertIn("your login is paused", log_in("eve")[1][2])
+        self.assertEqual(log_in("kim")[1][0], 303)
+        poll("the order runs", lambda: self.change_file("SELECT 1 FROM standing_order WHERE note != ''"))
+        self.assertIsNone((self.json("account", "show", account).get("recovery") or {}).get("pendingKey"))
+        self.assertEqual(self.change_file("SELECT account FROM code_rule"), [(int(account[1:]),)])
 
 
 class PrivacyTests(GuardCase):

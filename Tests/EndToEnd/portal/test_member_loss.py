@@ -6,10 +6,12 @@ import pathlib
 import re
 import shutil
 import sqlite3
+import time
 
 import pytest
 
 from harness import processes
+from harness.login_codes import code
 from harness.page_text import words
 from harness.portal_client import PASSWORD, Client
 from harness.portal_cluster import PortalCluster
@@ -132,6 +134,10 @@ def test_a_restore_revives_no_access_and_brings_newer_documents_back(site):
     kept_secret = re.search(r"drecin_\w+", site.person.ask("GET", kept)[2]).group()
     site.person.ask("POST", "/my/orders", {"deed": "give", "share": "100", "to": site.buyer})
     [(order,)] = site.change_file("SELECT hex(public_key) FROM standing_order")
+    bea = join(site, node, "bea", ["--key", f"{site.network.directory}/buyer.key", "--account", site.buyer])
+    app = re.search(r'name="secret" value="(\w+)"', bea.ask("GET", "/my/you")[2]).group(1)
+    shown = code(app, int(time.time()) // 30)
+    bea.ask("POST", "/my/you", {"secret": app, "code": shown, "password": PASSWORD})
     # A change before the backup is in it, and locks nobody.
     site.person.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": NEW_PASSWORD})
     backup, keys = f"{site.folder}/monday", f"{site.folder}/keys"
@@ -141,6 +147,7 @@ def test_a_restore_revives_no_access_and_brings_newer_documents_back(site):
     site.person.ask("POST", "/my/people", {"remove": order.lower(), "sure": "yes"})
     bo.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": NEW_PASSWORD})
     Client(site.port).join(unused_link, "carl")
+    bea.ask("POST", "/my/people", {"codes": "required"})
     case = json.loads(site.drec("document", "send", "--to", "A1", "--subject", "Newer", "--note", "Than the backup",
                                 "--json", *signer).stdout)["number"]
     await_copies(node)
@@ -163,6 +170,8 @@ def test_a_restore_revives_no_access_and_brings_newer_documents_back(site):
     assert bo.ask("GET", "/my")[1].startswith("/my/login")
     assert Client(site.port).join(unused_link, "mallory")[0] != 303
     assert site.change_file("SELECT * FROM standing_order") == []
+    assert site.change_file("SELECT account FROM code_rule") == [(int(site.buyer[1:]),)]
+    assert "locked" not in log_in("bea", PASSWORD)[1][2]
     ann, answer = log_in("ann", NEW_PASSWORD)
     assert answer[:2] == (303, "/my") and ann.ask("GET", "/my")[0] == 200
     notices = words(ann.ask("GET", "/my/notifications")[2])

@@ -3,6 +3,7 @@ import Localization
 import Markup
 import Primitives
 import Testing
+import Workflows
 
 @testable import AccountPages
 @testable import Client
@@ -90,15 +91,34 @@ struct PeopleTests {
     }
 
     @Test func `ending an access lists its consequences`() throws {
-        let preview = AccessEnding.Preview(
-            key: try Sample.key(2), holder: KeyHolder(kind: .person, name: "Eve"),
-            added: [
-                KeyHolder(kind: .token, name: "Logger"), KeyHolder(kind: .person, name: "Kim"),
-                KeyHolder(kind: .order, name: ""),
-            ], mayHaveSheet: true)
+        let keys = try (2...5).map { try Sample.key($0) }
+        var leftovers = KeyRemoval.Leftovers()
+        leftovers.keys = Array(keys.dropFirst())
+        leftovers.recoveries = [Sample.own]
+        let effects = AccessEnding.Effects(
+            key: keys[0],
+            holders: [
+                keys[0]: KeyHolder(kind: .person, name: "Eve"),
+                keys[1]: KeyHolder(kind: .token, name: "Logger"),
+                keys[2]: KeyHolder(kind: .person, name: "Kim"),
+            ], leftovers: leftovers, mayHaveSheet: true)
         try expectPage(has: [
-            "Eve will no longer", "created: Logger (API token) and Monthly order.",
-            "invited Kim, whose", "recovery sheet",
-        ]) { AccessEndingView(model: preview).page }
+            "Eve will no longer", "Keep Logger (API token)", "Keep the key file",
+            "Also end the access of Kim", "will be cancelled", "Anyone with the recovery sheet",
+        ]) { AccessEndingView(model: effects, names: try model().names).page }
+    }
+
+    @Test func `an ended key takes its descendants along, except those behind a spared key`() throws
+    {
+        let keys = try (1...7).map { try Sample.key($0) }
+        var lineage = KeyLineage()
+        lineage.record([keys[1], keys[6]], signedBy: [keys[0], keys[1], keys[6]])
+        // A maker cannot hide by signing last.
+        lineage.record([keys[2]], signedBy: [keys[2], keys[1]])
+        lineage.record([keys[3]], signedBy: [keys[2], keys[3]])
+        lineage.record([keys[4]], signedBy: [keys[1], keys[4]])
+        lineage.record([keys[5]], signedBy: [keys[4], keys[5]])
+        #expect(lineage.family(of: [keys[1]]) == Set(keys[1...5]))
+        #expect(lineage.family(of: [keys[1]], sparing: [keys[4]]) == Set(keys[1...3]))
     }
 }

@@ -25,6 +25,8 @@ final class Browser {
 
     var port: Int
     private var cookies: [String: String] = [:]
+    /// The one that was typed last, for the pages that ask for it again.
+    private var password = ""
 
     init(port: Int) { self.port = port }
 
@@ -35,7 +37,15 @@ final class Browser {
             "\(name)=\(value.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")"
         }
         let type = "Content-Type: application/x-www-form-urlencoded"
-        return try follow(.request("POST", path, [type], pairs.joined(separator: "&")), to: path)
+        if ["/my/join", "/my/login", "/my/you"].contains(path) {
+            password = values["new"] ?? values["password"] ?? password
+        }
+        let body = pairs.joined(separator: "&")
+        let page = try follow(.request("POST", path, [type], body), to: path)
+        guard let id = page.values(of: "waitingForm").first, values["waitingForm"] == nil else {
+            return page
+        }
+        return try post(path, ["waitingForm": id, "password": password])
     }
 
     /// Sends a form with one file.

@@ -114,7 +114,7 @@ extension RoutineTests {
                 }
             }
             let source = try #require(try member.databases.load().first)
-            let key = try #require(member.context.keys.open(source)).publicKey
+            let key = try #require(await member.context.keys.open(source)).publicKey
             #expect(try await member.context.client.validKey(key) == nil)
             // The key may still be on its way, so the source fails only after a while.
             try await member.runUntilIdle()

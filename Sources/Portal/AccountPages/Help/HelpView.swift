@@ -43,8 +43,11 @@ struct HelpView {
             tr(
                 "Send open invitations again, restart your webhooks, and check your email settings."
             ),
-            tr("If you required two-factor login after the backup, require it again."),
-            tr("Replace the secret of each inbox that has stopped."),
+            tr(
+                """
+                If logins, tokens, orders and sources are paused, the operator unlocks one \
+                administrator, who <a>confirms the others</a>.
+                """, link: .restoredAccess),
             tr(
                 """
                 If a login is locked, end its access and invite the user again, or ask the \

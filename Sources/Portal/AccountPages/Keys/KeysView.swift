@@ -39,7 +39,9 @@ struct KeysView {
         }
         var body: HTML =
             .paragraph(
-                tr("Is it lost, or has somebody seen it? A new sheet applies after 14 days."))
+                account.takeoverKey == nil
+                    ? tr("This account has no recovery sheet. A new one applies after 14 days.")
+                    : tr("Is it lost, or has somebody seen it? A new sheet applies after 14 days."))
             + .linkButton(.newSheet, tr("Make a new sheet"))
         if account.kind.mayBeIndividual {
             let isAllowed: Bool = account.recovery?.allowed == true

@@ -56,6 +56,12 @@ struct LoginPages: EntrancePages {
                 This login is locked, because its password was changed after the backup that the \
                 portal was restored from. Ask an administrator of your account, or the operator.
                 """)
+        case .paused:
+            problem = Phrase(
+                """
+                This portal was restored from a backup, so your login is paused. An administrator \
+                of your account confirms it. If no administrator can log in, ask the operator.
+                """)
         case .busy: problem = Phrase("Too many people are logging in right now. Please try again.")
         }
         return .page(login(values, problem: problem))

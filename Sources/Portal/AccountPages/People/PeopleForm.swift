@@ -15,8 +15,7 @@ enum PeopleForm: Equatable {
     case delegate(KeyRoles)
     /// Adds to the roles that the delegate has now.
     case extendAccess(KeyRoles)
-    /// - Parameter keepsCreated: whether the holder's tokens, invitations and orders stay.
-    case endAccess(PublicKey, keepsCreated: Bool)
+    case endAccess(PublicKey, AccessEnding.Choices)
     case requireCodes(Bool)
     case invalid(field: String, Phrase)
 
@@ -25,7 +24,7 @@ enum PeopleForm: Equatable {
 
     init(_ values: FormValues) {
         if let key = PublicKey(hex: values["remove"]) {
-            self = .endAccess(key, keepsCreated: values["made"] == "keep")
+            self = .endAccess(key, AccessEnding.Choices(values))
         } else if let choice = values.filled("codes") {
             self = .requireCodes(choice == "required")
         } else if values["do"] == "program" {

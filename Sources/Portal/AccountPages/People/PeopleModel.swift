@@ -38,6 +38,8 @@ struct PeopleModel {
     var isOwnAccount: Bool
     var codeRule: CodeRule
     let now: Timestamp
+    /// The keys that a restore has paused.
+    var paused: Set<PublicKey> = []
 
     static func load(
         _ visitor: Visitor, _ store: PortalStore, _ client: NodeClient, at now: Timestamp
@@ -57,6 +59,7 @@ struct PeopleModel {
             ownKey: visitor.key.publicKey,
             isAdministrator: visitor.roles.contains(.admin), isOwnAccount: !visitor.isClient,
             codeRule: visitor.needsSecond
-                ? .required : visitor.hasSecond ? .optional : .unavailable, now: now)
+                ? .required : visitor.hasSecond ? .optional : .unavailable, now: now,
+            paused: try await store.pausedKeys(among: keys.shown))
     }
 }

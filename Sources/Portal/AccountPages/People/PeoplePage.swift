@@ -4,6 +4,7 @@ import HTTPTypes
 import Ledger
 import Localization
 import Markup
+import PortalAutomation
 import PortalCore
 import PortalKit
 import Primitives
@@ -39,17 +40,18 @@ struct PeoplePage: VisitorPage {
             return try await page(values, problems: [field: problem.localized])
         case .delegate(let roles): return try await delegate(roles, values)
         case .extendAccess(let roles): return try await delegate(roles, values, keepsRoles: true)
-        case .endAccess(let key, let keepsCreated):
+        case .endAccess(let key, let choices):
             let ending = AccessEnding(key: key, store: store, signer: signer)
             guard ConfirmationPage.isConfirmed(values) else {
-                return .page(AccessEndingView(model: try await ending.preview()).page)
+                return .page(try await view(of: ending.preview()).page)
             }
-            return try await page(
-                notice: AccessEndingView.notice(
-                    alsoEnded: try await ending.run(keepsCreated: keepsCreated)))
+            return try await page(notice: view(of: ending.run(choices)).result)
         case .requireCodes(let isRequired):
-            if visitor.hasSecond, !visitor.isClient {
-                try await store.requireCodes(isRequired, of: visitor.own)
+            guard visitor.hasSecond, !visitor.isClient else { return .redirect(.people) }
+            if isRequired {
+                try await pages.authenticator.requireCodes(by: ownSigner)
+            } else {
+                try await store.requireCodes(false, of: visitor.own)
             }
             return .redirect(.people)
         case .createToken(let name, let roles, let days):
@@ -73,6 +75,14 @@ struct PeoplePage: VisitorPage {
             }
             return try await page(notice: notice)
         }
+    }
+
+    private func view(of effects: AccessEnding.Effects) async throws -> AccessEndingView {
+        let accounts: [AccountID] = effects.leftovers.delegates + effects.leftovers.recoveries
+        let webhooks: [AccountWebhook] = try await store.webhooks(of: visitor.own)
+        return AccessEndingView(
+            model: effects, names: try await client.names(of: accounts),
+            hasWebhooks: webhooks.contains { $0.maker == effects.key })
     }
 
     private func delegate(_ roles: KeyRoles, _ values: FormValues, keepsRoles: Bool = false)

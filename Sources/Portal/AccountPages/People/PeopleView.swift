@@ -22,9 +22,19 @@ struct PeopleView {
             actions: model.isAdministrator && model.isOwnAccount
                 ? .linkButton(.keys, tr("Keys and recovery")) : .empty,
             hasProblems: !problems.isEmpty,
-            body: notice
+            body: notice + pausedNotice
                 + (model.isAdministrator
                     ? .split(lists, aside: invitationForm) + otherForms : lists))
+    }
+
+    private var pausedNotice: HTML {
+        guard !model.paused.isEmpty, model.isAdministrator, model.isOwnAccount else {
+            return .empty
+        }
+        let text: HTML = tr(
+            "Some access is paused since a restore. <a>Confirm it</a>, or end it.",
+            link: .restoredAccess)
+        return .notice(text, .waiting)
     }
 
     private var members: HTML {
@@ -33,7 +43,9 @@ struct PeopleView {
                 .cell(
                     member.holder.map { HTML($0.title) } ?? tr("A key file"),
                     detail: .code(member.key.abbreviation)),
-                HTML(member.permissions), expiry(member.holder),
+                HTML(member.permissions),
+                model.paused.contains(member.key)
+                    ? .status(tr("Paused"), .waiting) : expiry(member.holder),
                 member.key == model.ownKey
                     ? .status(tr("You"), .neutral) : endButton(["remove": member.key.hex]),
             ]

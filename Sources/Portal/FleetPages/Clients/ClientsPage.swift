@@ -86,7 +86,7 @@ package struct ClientsPage: VisitorPage {
             return try await Admission(visit: visit).answer(id, values)
         }
         guard let key = PublicKey(hex: values["link"]) else { return try await register(values) }
-        guard let (name, code) = try await pages.authenticator.newLink(key, for: visitor.own)
+        guard let (name, code) = try await pages.authenticator.newLink(key, by: ownSigner)
         else {
             return try await page(notice: .notice(tr("That person has already joined."), .neutral))
         }

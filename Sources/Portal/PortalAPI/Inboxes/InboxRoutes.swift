@@ -70,6 +70,10 @@ final class InboxRoutes: Sendable {
             connection.inboxKind == kind, connection.state == .active,
             !connection.sealedSeed.isEmpty
         else { throw InboxResponse(.unauthorized, "authorization failed") }
+        // Its secret may have been replaced since the backup. Senders repeat a request after 503.
+        if let key = connection.key, try await context.store.isPaused(key) {
+            throw InboxResponse(.serviceUnavailable, KeyIsPaused.phrase.description)
+        }
         let lease: ShareBook.Lease = try context.shares.hold(
             of: .inboxRequests, for: .account(connection.account))
         defer { lease.release() }

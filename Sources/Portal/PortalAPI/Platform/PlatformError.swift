@@ -35,6 +35,7 @@ struct PlatformError: Error {
         case let doubt as Unconfirmed: self.init(.conflict, doubt.description)
         case let problem as ImportProblem:
             self.init(.conflict, problem.platformText, refusal: problem.number)
+        case is KeyIsPaused: self.init(.serviceUnavailable, KeyIsPaused.phrase.description)
         case let failure as ClientFailure:
             self.init(
                 failure.isRefusal ? .conflict : .serviceUnavailable, "\(failure.reason.phrase)",

@@ -107,7 +107,7 @@ package struct PlatformImport {
                 }
                 account = match?.id
                 for key in match?.keys ?? [] where !isPreview && code == nil {
-                    code = try await authenticator.newLink(key, for: own.id)?.code
+                    code = try await authenticator.newLink(key, by: signer)?.code
                 }
             } else if let account, accounts[id] == nil,
                 !permitted.contains(account) || accounts.values.contains(account)

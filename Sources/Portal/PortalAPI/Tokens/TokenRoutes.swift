@@ -107,7 +107,9 @@ struct TokenRoutes: Sendable {
         route(.get, "\(acting)/notifications") { try await NoticesResponse($0, portal: address) }
         route(.get, JobResponse.path("{id}")) { try JobResponse(await $0.job(), files: jobs.files) }
         let refused: RouterPath = .init(JobResponse.refusedRowsPath("{id}"))
-        router.get(refused) { try await refusedRows($0, $1.parameters) }
+        router.get(refused) { request, context in
+            try await respond { try await refusedRows(request, context.parameters) }
+        }
     }
 
     private func refusedRows(_ request: Request, _ parameters: Parameters) async throws -> Response
@@ -153,6 +155,8 @@ struct TokenRoutes: Sendable {
             return TokenProblem(
                 failure.isRefusal ? .conflict : .serviceUnavailable, "\(failure.reason.phrase)"
             ).response
+        } catch is KeyIsPaused {
+            return TokenProblem(.serviceUnavailable, KeyIsPaused.phrase.description).response
         } catch let error as UnreadableDocument {
             return TokenProblem(error.httpStatus, "\(error.phrase)").response
         } catch let form as FileForm.Rejected {

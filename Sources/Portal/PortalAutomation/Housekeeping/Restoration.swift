@@ -4,7 +4,6 @@ import GRDB
 import Ledger
 import Localization
 package import PortalCore
-import PortalImports
 package import Primitives
 import Synchronization
 
@@ -41,7 +40,6 @@ package struct RestoreNote: Codable, Sendable {
 package final class Restoration: Routine {
     package let schedule: Schedule = Schedule("housekeeping", step: "restore", every: .seconds(60))
     private let authenticator: Authenticator
-    private let connections: ConnectionService
     private let erasures: FollowErasures
     private let node: HostNode
     private let note: Mutex<RestoreNote?>
@@ -51,12 +49,11 @@ package final class Restoration: Routine {
     private var store: PortalStore { context.store }
 
     init(
-        _ authenticator: Authenticator, _ connections: ConnectionService,
+        _ authenticator: Authenticator,
         _ erasures: FollowErasures, _ node: HostNode
     ) {
         self.erasures = erasures
         self.authenticator = authenticator
-        self.connections = connections
         self.node = node
         note = Mutex(RestoreNote(in: authenticator.context.folder))
     }
@@ -65,9 +62,10 @@ package final class Restoration: Routine {
 
     package func run(_ time: UInt64, at now: Timestamp) async throws { try await finish() }
 
-    /// The part that needs no ledger. It runs before any message is sent.
+    /// The part that needs no ledger. It runs before any routine starts.
     func begin() async throws {
-        guard note.withLock({ $0 != nil }) else { return }
+        guard let found = note.withLock({ $0 }) else { return }
+        if !found.isLedgerComplete { try await store.pauseAllKeys() }
         try await store.endSessionsAndInvitations()
         try await store.write(
             "UPDATE webhook SET stopped = 'the portal was restored' WHERE stopped IS NULL",
@@ -84,10 +82,6 @@ package final class Restoration: Routine {
             guard let found = note.withLock({ $0 }) else { return }
             try await begin()
             try await erasures.run(at: context.clock.now)
-            if !found.isLedgerComplete {
-                try await connections.stopInboxes(
-                    because: Phrase("The portal was restored from a backup. Replace the secret."))
-            }
             // Without empty changes of keys, the ledger has not dated any change of a password.
             let rules: Rules = try await .init(context.client.parametersInForce())
             if !found.isLedgerComplete || !rules.takesEmptyKeyChanges {
@@ -116,7 +110,7 @@ package final class Restoration: Routine {
         var notices: [Notice] = [
             notice(.portalRestored, Phrase(value: backup.phraseValue), source: "")
         ]
-        for key in try await authenticator.lockChangedLogins(of: account) {
+        for key in try await authenticator.repeatDatedChanges(of: account) {
             guard let name = holders[key]?.title else { continue }
             notices.append(notice(.loginLocked, name, source: key.hex))
             if records[key]?.roles.contains(.admin) == false {

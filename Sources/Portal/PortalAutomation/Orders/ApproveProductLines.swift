@@ -89,7 +89,9 @@ final class ApproveProductLines: Routine {
     }
 
     private func approve(_ line: ProductLine, _ order: StandingOrder) async throws {
-        guard let key = context.keys.open(order.seed, at: StandingOrder.place(order.publicKey)),
+        guard
+            let key = try await context.keys.open(
+                order.seed, at: StandingOrder.place(order.publicKey)),
             try await context.client.validKey(order.publicKey) != nil
         else {
             throw ClientFailure.refused(

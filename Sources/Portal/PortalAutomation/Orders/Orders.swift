@@ -3,6 +3,7 @@ import Ledger
 import Localization
 package import PortalCore
 package import Primitives
+import Wire
 
 /// Creates and ends standing orders. ``RunOrders`` carries them out.
 package struct Orders: Sendable {
@@ -40,8 +41,19 @@ package struct Orders: Sendable {
             throw ClientFailure.refused(
                 Phrase(
                     "{name} created this order and can end it.", ["name": PhraseValue.user(name)]))
+        } else if let creator {
+            // The order ends here even if the ledger cannot take the entry.
+            try? await dateEnd(of: order, delegate: creator)
         }
         // A delegate's key stays on the ledger, but is useless without its seed.
         try await context.store.forget(order.publicKey)
+    }
+
+    /// A client cannot remove its delegate's key. An empty change tells a restored portal instead.
+    private func dateEnd(of order: StandingOrder, delegate: AccountID) async throws {
+        let place: Seal.Place = StandingOrder.place(order.publicKey)
+        guard let key = try await context.keys.open(order.seed, at: place) else { return }
+        _ = try await context.signer(delegate, key)
+            .submit(.changeKeys(ProtoChangeKeys()), channel: .web)
     }
 }

@@ -107,7 +107,8 @@ final class RunOrders: Routine {
     /// - Returns: a summary of the result; nil if no request to a registry was due.
     private func perform(_ order: StandingOrder) async throws -> Phrase? {
         guard
-            let key = context.keys.open(order.seed, at: StandingOrder.place(order.publicKey))
+            let key = try await context.keys.open(
+                order.seed, at: StandingOrder.place(order.publicKey))
         else {
             throw ClientFailure.refused(
                 Phrase("The order’s key is no longer available. Create the order again."))

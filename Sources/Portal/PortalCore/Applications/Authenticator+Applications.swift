@@ -94,7 +94,7 @@ extension Authenticator {
             return try await register(action, nil, by: signer)
         }
         let place = Application.place(application.publicKey)
-        guard let key = context.keys.open(application.seed, at: place) else {
+        guard let key = try await context.keys.open(application.seed, at: place) else {
             throw Refusal.codeUnknown
         }
         return try await register(application.registration, key, by: signer)
@@ -147,7 +147,7 @@ extension Authenticator {
                     takeover, at: FirstPerson.place(key.publicKey, "takeover"))))
         do {
             let account = try await register(action, key, by: signer, channel: channel)
-            return (account, try await keep(key, of: account, for: name))
+            return (account, try await keep(key, of: account, for: name, by: signer))
         } catch ClientFailure.refused(let reason) {
             try await store.forgetFirstPerson(key.publicKey)
             throw ClientFailure.refused(reason)
@@ -156,14 +156,15 @@ extension Authenticator {
 
     /// Replaces a first user's invitation; nil if the user has joined or has another sponsor.
     package func newLink(
-        _ key: PublicKey, for sponsor: AccountID
+        _ key: PublicKey, by sponsor: Signer
     ) async throws -> (name: String, code: String)? {
-        guard let person = try await store.firstPerson(key), person.sponsor == sponsor,
-            let signing = context.keys.open(person.seed, at: FirstPerson.place(key, "seed")),
+        guard let person = try await store.firstPerson(key), person.sponsor == sponsor.account,
+            let signing = try await context.keys.open(
+                person.seed, at: FirstPerson.place(key, "seed")),
             let account = try await account(of: key)
         else { return nil }
         try await store.forgetInvitation(of: key)
-        return (person.name, try await keep(signing, of: account, for: person.name))
+        return (person.name, try await keep(signing, of: account, for: person.name, by: sponsor))
     }
 
     /// Nil unless the session is an applicant's.
@@ -207,6 +208,8 @@ extension Authenticator {
         _ = try await signer.submit(.takeOver(action), channel: .web)
         try await store.keep(only: person.key)
         log("account recovered", credentials.login)
+        // The user must get in even if this fails. Any later End access repeats it.
+        _ = try? await KeyRemoval.cancelRecoveries(by: context.signer(account, key), channel: .web)
         return try await begin(id, box)
     }
 }

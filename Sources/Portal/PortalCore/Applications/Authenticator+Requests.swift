@@ -44,9 +44,7 @@ extension Authenticator {
         guard old.expiry.rawValue < context.clock.seconds + 7 * Timestamp.secondsPerDay,
             let box = try await open(cookie)?.box,
             let own = try await store.keys(of: application.id).first,
-            let key = Seal.decrypt(own.seed, box, at: PersonKey.place(own.publicKey)).flatMap({
-                SigningKey(seed: $0)
-            })
+            let key = try await context.keys.open(own, under: box)
         else { return application }
         let text: String = try RequestFile(
             old.action, signedBy: key, for: old.account, network: try await client.network(),

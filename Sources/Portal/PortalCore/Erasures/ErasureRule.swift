@@ -36,7 +36,7 @@ struct ErasureRule: Sendable {
                 """,
                 mail(to: "address"), mail(to: "pending"),
                 "DELETE FROM mailbox WHERE \(isKey("public_key"))",
-                "DELETE FROM upload_key WHERE \(isKey("owner"))",
+                // The upload key's row stays, so that the user's unfinished work is paused.
                 "DELETE FROM person_key WHERE \(isKey("public_key"))",
                 "DELETE FROM person WHERE id NOT IN (SELECT person FROM person_key)",
             ]),

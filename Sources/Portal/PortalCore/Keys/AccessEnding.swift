@@ -2,19 +2,28 @@ package import Client
 import Ledger
 package import Primitives
 import Wire
-import Workflows
+package import Workflows
 
-/// Ends the access of a key, together with the tokens, invitations and orders that it created.
+/// A ``KeyRemoval`` in the portal, which knows the keys' holders and forgets their secrets.
 package struct AccessEnding {
-    /// The consequences, for the user to confirm.
-    package struct Preview {
+    /// The consequences, to be confirmed or reported.
+    package struct Effects {
         package let key: PublicKey
-        /// Nil for a key file.
-        package let holder: KeyHolder?
-        /// The holders of the keys that it added. People among them keep their access.
-        package let added: [KeyHolder]
+        /// A key without a holder is a key file.
+        package let holders: [PublicKey: KeyHolder]
+        /// Without upload keys. Before the removal it includes the people who could end too.
+        package let leftovers: KeyRemoval.Leftovers
         /// Whether the holder is an administrator of an account with a recovery sheet.
         package let mayHaveSheet: Bool
+    }
+
+    /// The user's exceptions. People keep their access, and everything else ends.
+    package struct Choices: Equatable {
+        package var keptKeys: Set<PublicKey> = []
+        package var keptDelegates: Set<AccountID> = []
+        package var endedPeople: Set<PublicKey> = []
+
+        package init() {}
     }
 
     package let key: PublicKey
@@ -28,40 +37,40 @@ package struct AccessEnding {
         self.signer = signer
     }
 
-    package func preview() async throws -> Preview {
-        let keys = try await currentKeys()
+    package func preview() async throws -> Effects {
+        let keys: AccountKeys = try await currentKeys()
         let isAdministrator = try await signer.client.validKey(key)?.roles.contains(.admin) ?? false
-        return Preview(
-            key: key, holder: keys.holders[key], added: try await keys.added(by: key).map(\.holder),
+        var found: KeyRemoval.Leftovers = try await removal(Choices(), keys).leftovers()
+        var all: KeyRemoval = removal(Choices(), keys)
+        all.sparedKeys = []
+        let people: [PublicKey] = try await all.leftovers().keys.filter(keys.isPerson)
+        found.keys = found.keys.filter(keys.shown.contains) + people
+        return Effects(
+            key: key, holders: keys.holders, leftovers: found,
             mayHaveSheet: isAdministrator && keys.hasRecoverySheet)
     }
 
-    /// - Returns: the tokens, invitations and orders that ended too.
-    package func run(keepsCreated: Bool) async throws -> [KeyHolder] {
-        let others = try await remove([key], withCreated: !keepsCreated)
-        guard !keepsCreated else { return others }
-        // The user may have created more while the first transaction was on its way.
-        return try await others + remove([], withCreated: true)
+    /// - Returns: all that ended with the key.
+    package func run(_ choices: Choices) async throws -> Effects {
+        let keys: AccountKeys = try await currentKeys()
+        // While the network is stalled, the portal at least stops signing for them.
+        var ended: KeyRemoval.Leftovers = try await removal(choices, keys).run {
+            try await store.retire($0, of: signer.account)
+        }.ended
+        ended.keys.removeAll(where: keys.uploadKeys.values.contains)
+        return Effects(key: key, holders: keys.holders, leftovers: ended, mayHaveSheet: false)
     }
 
     private func currentKeys() async throws -> AccountKeys {
         try await AccountKeys(of: signer.account, store, signer.client)
     }
 
-    private func remove(_ owners: [PublicKey], withCreated: Bool) async throws -> [KeyHolder] {
-        let keys = try await currentKeys()
-        let created =
-            withCreated ? try await keys.added(by: key).filter { $0.holder.kind != .person } : []
-        let removed = keys.withUploadKeys(owners + created.map(\.key))
-        guard !removed.isEmpty else { return [] }
-        do {
-            _ = try await signer.submit(Administration.removeKeys(removed).action, channel: .web)
-        } catch let failure as ClientFailure {
-            // While the network is stalled, the portal at least stops signing for them.
-            if case .unsettled = failure { try await store.retire(removed, of: signer.account) }
-            throw failure
-        }
-        try await store.retire(removed, of: signer.account)
-        return created.map(\.holder)
+    private func removal(_ choices: Choices, _ keys: AccountKeys) -> KeyRemoval {
+        let people: Set<PublicKey> = Set(keys.all.filter(keys.isPerson))
+        var removal: KeyRemoval = KeyRemoval(of: [key], by: signer, channel: .web)
+        removal.sparedKeys = people.subtracting(choices.endedPeople).union(choices.keptKeys)
+        removal.sparedDelegates = choices.keptDelegates
+        removal.uploadKeys = keys.uploadKeys
+        return removal
     }
 }

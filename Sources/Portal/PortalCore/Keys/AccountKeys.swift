@@ -10,13 +10,9 @@ package struct AccountKeys {
     package let holders: [PublicKey: KeyHolder]
     let hasRecoverySheet: Bool
     /// By their owners' keys.
-    private let uploadKeys: [PublicKey: PublicKey]
-    private let account: AccountID
-    private let client: NodeClient
+    let uploadKeys: [PublicKey: PublicKey]
 
     package init(of account: AccountID, _ store: PortalStore, _ client: NodeClient) async throws {
-        self.client = client
-        self.account = account
         let record = try await client.find(.account(account))
         let keys = record?.keys ?? []
         all = keys
@@ -37,18 +33,5 @@ package struct AccountKeys {
         withUploadKeys(all.filter { holders[$0]?.isExpired(at: Timestamp(now)) ?? false })
     }
 
-    /// The people, invitations, tokens and orders that a key has added. The ledger shows that: it
-    /// is the first signer of their entries.
-    func added(by maker: PublicKey) async throws -> [(key: PublicKey, holder: KeyHolder)] {
-        var unseen = Set(holders.keys).subtracting([maker])
-        var added: Set<PublicKey> = []
-        try await client.forEach(.transactions(account: account, action: .changeKeys)) { entry in
-            guard case .changeKeys(let change) = entry.action else { return true }
-            for grant in change.add where unseen.remove(grant.publicKey) != nil {
-                if entry.signers.first?.publicKey == maker { added.insert(grant.publicKey) }
-            }
-            return !unseen.isEmpty
-        }
-        return all.filter(added.contains).compactMap { key in holders[key].map { (key, $0) } }
-    }
+    func isPerson(_ key: PublicKey) -> Bool { holders[key]?.kind == .person }
 }

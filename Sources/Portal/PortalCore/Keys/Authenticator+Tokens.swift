@@ -65,9 +65,9 @@ extension Authenticator {
         guard let secret = Self.secret(ofToken: token) else { return nil }
         let (id, opener) = Authenticator.halves(of: secret)
         guard let found = try await store.token(id, at: context.clock.seconds),
-            let seed = Seal.decrypt(found.key.seed, opener, at: Token.place(found.key.publicKey)),
-            let key = SigningKey(seed: seed),
-            let roles = try await rolesOfKey(key.publicKey)
+            let roles = try await rolesOfKey(found.key.publicKey),
+            let key = try await context.keys.open(
+                found.key.seed, at: Token.place(found.key.publicKey), under: opener)
         else { return nil }
         return TokenClient(
             token: id, key: key, account: found.key.account, keyRoles: roles)

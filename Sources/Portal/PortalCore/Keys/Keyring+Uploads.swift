@@ -53,7 +53,7 @@ extension Keyring {
                 key.publicKey, seed: Seal.encrypt(key.seed, secret, at: place), of: owner.publicKey)
         }
         guard let sealed = try await store.uploadKey(of: owner.publicKey),
-            let key = Seal.decrypt(sealed, secret, at: place).flatMap({ SigningKey(seed: $0) })
+            let key = try await open(sealed, at: place, under: secret)
         else {
             throw ClientFailure.failed(
                 Phrase("Your upload key is damaged. Tell the operator of this portal."))

@@ -31,9 +31,28 @@ package struct Keyring: Sendable {
         Seal.encrypt(key.seed, portalKey, at: place)
     }
 
-    /// Nil if `portal.key` was replaced.
-    package func open(_ sealed: [UInt8], at place: Seal.Place) -> SigningKey? {
-        Seal.decrypt(sealed, portalKey, at: place).flatMap { SigningKey(seed: $0) }
+    /// Decrypts a key for signing. Every stored key is opened here.
+    ///
+    /// - Parameter secret: decrypts it instead of `portal.key`.
+    /// - Returns: nil if the secret is wrong, or `portal.key` was replaced.
+    /// - Throws: ``KeyIsPaused``
+    package func open(_ sealed: [UInt8], at place: Seal.Place, under secret: [UInt8]? = nil)
+        async throws -> SigningKey?
+    {
+        guard let seed = Seal.decrypt(sealed, secret ?? portalKey, at: place),
+            let key = SigningKey(seed: seed)
+        else { return nil }
+        guard try await !store.isPaused(key.publicKey) else { throw KeyIsPaused() }
+        return key
+    }
+
+    func open(_ key: PersonKey, under box: [UInt8]) async throws -> SigningKey? {
+        try await open(key.seed, at: PersonKey.place(key.publicKey), under: box)
+    }
+
+    /// Identifies a key that `portal.key` decrypts, even if it is paused.
+    package func publicKey(of sealed: [UInt8], at place: Seal.Place) -> PublicKey? {
+        Seal.decrypt(sealed, portalKey, at: place).flatMap { SigningKey(seed: $0) }?.publicKey
     }
 
     /// Creates a key, has it stored, and only then adds it to the signer's account. A kill or a

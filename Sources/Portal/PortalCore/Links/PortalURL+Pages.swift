@@ -129,6 +129,7 @@ extension PortalURL {
     package static let settings: PortalURL = PortalURL(page: "you")
     package static let people: PortalURL = PortalURL(page: "people")
     package static let keys: PortalURL = PortalURL(page: "keys")
+    package static let restoredAccess: PortalURL = PortalURL(page: "restored")
     package static let activity: PortalURL = PortalURL(page: "activity")
     package static let network: PortalURL = PortalURL(page: "network")
     package static let notifications: PortalURL = PortalURL(page: "notifications")

@@ -77,6 +77,14 @@ extension Authenticator {
         return .right
     }
 
+    /// Checks the password again, which makes it recent for this session.
+    package func renew(_ cookie: String, password: String) async throws -> Proof {
+        guard let (id, session, _) = try await open(cookie) else { return .wrong }
+        let proof: Proof = try await check(password, of: session.login)
+        if proof == .right { try await store.notePassword(in: id, at: context.clock.seconds) }
+        return proof
+    }
+
     /// Checks the password of a user who is logged in.
     package func check(_ password: String, of login: String) async throws -> Proof {
         guard let person = try await store.person(login: login) else { return .wrong }
@@ -88,6 +96,8 @@ extension Authenticator {
         }
         guard Seal.decrypt(person.box, opener, at: Person.place(login)) != nil else {
             log("password check failed", login)
+            // A guess here must not leave as many again at the login page.
+            _ = try await store.attempt(login, of: "", at: context.clock.seconds)
             return .wrong
         }
         try await store.forgive(login, of: client)

@@ -48,27 +48,38 @@ package struct Authenticator: Sendable {
     }
 
     /// Stores a key as an invitation, and returns the secret that decrypts it.
-    func keep(_ key: SigningKey, of account: AccountID, for name: String) async throws -> String {
+    ///
+    /// - Parameter sponsor: its user sees the link, which therefore ends with that user's access.
+    func keep(_ key: SigningKey, of account: AccountID, for name: String, by sponsor: Signer)
+        async throws -> String
+    {
         let secret = Seal.random()
         let seed: [UInt8] = Seal.encrypt(
             key.seed, Authenticator.halves(of: secret).key, at: PersonKey.place(key.publicKey))
         try await addInvitation(
             PersonKey(publicKey: key.publicKey, account: account, seed: seed), for: name,
-            secret: secret)
+            secret: secret, inviter: sponsor.keys.first?.publicKey)
         return secret.hex
     }
 
-    private func addInvitation(_ key: PersonKey, for name: String, secret: [UInt8]) async throws {
+    private func addInvitation(
+        _ key: PersonKey, for name: String, secret: [UInt8], inviter: PublicKey? = nil
+    ) async throws {
         try await store.add(
             PortalStore.Invitation(
                 id: Authenticator.halves(of: secret).id, key: key, name: name,
-                ends: context.clock.seconds + Authenticator.invitationSeconds))
+                ends: context.clock.seconds + Authenticator.invitationSeconds, inviter: inviter))
     }
 
     package func invitation(_ code: String) async throws -> PortalStore.Invitation? {
         guard let secret = [UInt8](hex: code) else { return nil }
-        return try await store.invitation(
+        let found: PortalStore.Invitation? = try await store.invitation(
             Authenticator.halves(of: secret).id, at: context.clock.seconds)
+        guard let found else { return nil }
+        // Keys can be removed without this portal, and a new one may not be final yet.
+        let keys: [PublicKey: V1.Key] = try await client.keys(
+            [found.key.publicKey] + [found.inviter].compactMap(\.self))
+        return keys.values.allSatisfy { $0.validUntilEntry == nil } ? found : nil
     }
 
     /// The reason why no user or application was created.
@@ -87,12 +98,15 @@ package struct Authenticator: Sendable {
         }
         let own = invitation.key
         let place = PersonKey.place(own.publicKey)
-        guard let seed = Seal.decrypt(own.seed, Authenticator.halves(of: secret).key, at: place),
-            let key = SigningKey(seed: seed)
-        else { throw Refusal.codeUnknown }
+        let opener: [UInt8] = Authenticator.halves(of: secret).key
+        guard let key = try await context.keys.open(own.seed, at: place, under: opener) else {
+            throw Refusal.codeUnknown
+        }
         let first = try await store.firstPerson(own.publicKey)
-        let takeover = first.flatMap {
-            context.keys.open($0.takeover, at: FirstPerson.place(own.publicKey, "takeover"))
+        var takeover: SigningKey?
+        if let first {
+            takeover = try await context.keys.open(
+                first.takeover, at: FirstPerson.place(own.publicKey, "takeover"))
         }
         let (newcomer, box) = try await newcomer(credentials, own.account, key, sheet: takeover)
         let person = try await store.join(
@@ -123,6 +137,8 @@ package struct Authenticator: Sendable {
         case busy
         /// The password is right, but was replaced after the backup that the portal came from.
         case locked
+        /// The password is right, but a restore has paused the user's key.
+        case paused
     }
 
     /// - Parameter seen: the cookie of a browser that has logged in before. Its attempts are
@@ -150,6 +166,11 @@ package struct Authenticator: Sendable {
         guard person.passwordState != .locked else {
             log("login locked", login)
             return .locked
+        }
+        let keys: [PublicKey] = try await store.keys(of: person.id).map(\.publicKey)
+        guard try await store.pausedKeys(among: keys).isEmpty else {
+            log("login paused", login)
+            return .paused
         }
         if person.isUnannounced { try await announceChange(of: person.id, box) }
         log(person.hasSecond ? "password accepted" : "login", login)
@@ -208,8 +229,7 @@ package struct Authenticator: Sendable {
             let own = try await store.keys(of: session.person).first,
             // An applicant's key has no account until the portal has noted its admission.
             own.account.rawValue != 0,
-            let seed = Seal.decrypt(own.seed, box, at: PersonKey.place(own.publicKey)),
-            let key = SigningKey(seed: seed)
+            let key = try await context.keys.open(own, under: box)
         else { return nil }
         // Never cached: a role may have been removed a second ago.
         guard let roles = try await client.validKey(own.publicKey)?.roles else { return nil }
@@ -233,7 +253,9 @@ package struct Authenticator: Sendable {
             needsSecond: try await store.requiresCodes(own.account),
             since: Timestamp(session.since),
             mayActForClients: accounts[own.account]?.mayActForClients == true,
-            mustChangePassword: session.passwordState != .valid)
+            mustChangePassword: session.passwordState != .valid,
+            hasRecentPassword: context.clock.seconds
+                < session.passwordTime + PortalStore.recentPasswordSeconds)
     }
 
     /// Switches to a client's account, or back to the user's own.

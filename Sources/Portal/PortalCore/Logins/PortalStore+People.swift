@@ -130,6 +130,8 @@ extension PortalStore {
         package let key: PersonKey
         package let name: String
         let ends: UInt64
+        /// For a client's first key, the sponsor's key that got the link.
+        var inviter: PublicKey?
     }
 
     func add(_ invitation: Invitation) async throws {
@@ -137,14 +139,17 @@ extension PortalStore {
         try await write(
             """
             INSERT INTO invitation VALUES (\(Data(invitation.id)), \(key.account), \(key.publicKey),
-                \(Data(key.seed)), \(invitation.name), \(invitation.ends))
+                \(Data(key.seed)), \(invitation.name), \(invitation.ends),
+                \(invitation.inviter.map { Data($0.bytes) }))
             """)
     }
 
     func invitation(_ id: [UInt8], at now: UInt64) async throws -> Invitation? {
         try await read("SELECT * FROM invitation WHERE id = \(Data(id)) AND ends > \(now)") { row in
             row.personKey.map {
-                Invitation(id: id, key: $0, name: row["name"], ends: row.unsigned("ends"))
+                Invitation(
+                    id: id, key: $0, name: row["name"], ends: row.unsigned("ends"),
+                    inviter: (row["inviter"] as Data?).flatMap { PublicKey(bytes: Array($0)) })
             }
         }.first
     }

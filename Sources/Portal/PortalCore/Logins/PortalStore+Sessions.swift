@@ -25,11 +25,16 @@ extension PortalStore {
         /// The code of the language of mail to the user.
         let language: String
         let passwordState: PasswordState
+        /// When the password was last typed in this session.
+        let passwordTime: UInt64
     }
 
     /// Seconds that a session lasts without a request, and at most.
     static let idleSeconds: UInt64 = 12 * 3_600
     package static let wholeSeconds: UInt64 = 7 * 86_400
+
+    /// Seconds for which a typed password also counts for the forms that ask for it.
+    static let recentPasswordSeconds: UInt64 = 600
 
     /// - Parameter waits: whether a code of the user's app is still to come.
     func begin(
@@ -41,8 +46,8 @@ extension PortalStore {
                 OR begun < \(now) - \(PortalStore.wholeSeconds)
             """,
             """
-            INSERT INTO session (id, person, box, begun, seen, waits, since)
-            SELECT \(Data(id)), id, \(Data(box)), \(now), \(now), \(waits), seen
+            INSERT INTO session (id, person, box, begun, seen, waits, since, password_time)
+            SELECT \(Data(id)), id, \(Data(box)), \(now), \(now), \(waits), seen, \(now)
             FROM person WHERE id = \(person)
             """)
     }
@@ -51,7 +56,7 @@ extension PortalStore {
     func session(_ id: [UInt8], at now: UInt64) async throws -> Session? {
         let found = try await read(
             """
-            SELECT person, login, name, sheet, acting, second, second_step, waits,
+            SELECT person, login, name, sheet, acting, second, second_step, waits, password_time,
                 since, language, password_state, session.box AS box, session.seen AS seen
             FROM session JOIN person ON person.id = person
             WHERE session.id = \(Data(id)) AND session.seen > \(now) - \(PortalStore.idleSeconds)
@@ -66,7 +71,8 @@ extension PortalStore {
                 acting: (row["acting"] as Int64?).map { AccountID(UInt64(bitPattern: $0)) },
                 second: second.map { (Array($0), row.unsigned("second_step")) },
                 waits: row["waits"], since: row.unsigned("since"), language: row["language"],
-                passwordState: PasswordState(rawValue: row["password_state"]) ?? .locked)
+                passwordState: PasswordState(rawValue: row["password_state"]) ?? .locked,
+                passwordTime: row.unsigned("password_time"))
             return (session, row.unsigned("seen"))
         }.first
         // Once a minute is enough: each is a wait for the disk.
@@ -76,6 +82,10 @@ extension PortalStore {
                 "UPDATE person SET seen = \(now) WHERE id = \(found.session.person)")
         }
         return found?.session
+    }
+
+    func notePassword(in id: [UInt8], at now: UInt64) async throws {
+        try await write("UPDATE session SET password_time = \(now) WHERE id = \(Data(id))")
     }
 
     /// Sets the account that the session acts for.

@@ -29,6 +29,8 @@ package struct Visitor: Sendable {
     package var mayActForClients: Bool = true
     /// Whether a restore has left it open if the password was replaced.
     package var mustChangePassword: Bool = false
+    /// Whether the password was typed in this session within the last few minutes.
+    package var hasRecentPassword: Bool = false
     /// Whether the user votes for an account that runs an authority.
     package var isMember: Bool = false
     package var isNetworkStalled: Bool = false

@@ -102,5 +102,8 @@ package enum PortalSchema {
         migrator.registerMigration("25: listed erasures") { db in
             try db.execute(sql: ErasureRule.table)
         }
+        migrator.registerMigration("26: paused keys, recent passwords") { db in
+            for change in accessChanges { try db.execute(sql: change) }
+        }
     }
 }

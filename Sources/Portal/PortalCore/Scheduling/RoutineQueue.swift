@@ -10,6 +10,8 @@ struct RoutineQueue<Item: Hashable & Sendable>: Sendable {
     /// An item that stays due would otherwise run again without a pause.
     private var startedThisRound: Set<Item> = []
     private var backoffs: [Item: Backoff] = [:]
+    /// When items whose key is paused are tried again. They have not failed.
+    private var postponed: [Item: UInt64] = [:]
 
     init(_ schedule: Schedule) { self.schedule = schedule }
 
@@ -24,7 +26,7 @@ struct RoutineQueue<Item: Hashable & Sendable>: Sendable {
     func startable(among due: [Item], at now: UInt64) -> [Item] {
         due.filter { item in
             !running.contains(item) && holds[item] == nil && !startedThisRound.contains(item)
-                && backoffs[item]?.isOver(at: now) != false
+                && backoffs[item]?.isOver(at: now) != false && postponed[item, default: 0] <= now
         }
     }
 
@@ -34,6 +36,7 @@ struct RoutineQueue<Item: Hashable & Sendable>: Sendable {
     mutating func update(due: [Item], ready: [Item], at now: UInt64) {
         let all: Set<Item> = Set(due)
         backoffs = backoffs.filter { all.contains($0.key) || running.contains($0.key) }
+        postponed = postponed.filter { $0.value > now }
         startedThisRound.formIntersection(all)
         waiting = waiting.filter(all.contains)[...]
         var queued: Set<Item> = Set(waiting)
@@ -58,6 +61,10 @@ struct RoutineQueue<Item: Hashable & Sendable>: Sendable {
         return backoff
     }
 
+    mutating func postpone(_ item: Item, until time: UInt64) { postponed[item] = time }
+
+    mutating func resumePostponed() { postponed = [:] }
+
     mutating func forgetFailures(of item: Item) { backoffs[item] = nil }
 
     mutating func end(_ item: Item) {
@@ -74,6 +81,7 @@ struct RoutineQueue<Item: Hashable & Sendable>: Sendable {
     mutating func release(_ item: Item) {
         let rest: Int = holds[item, default: 1] - 1
         holds[item] = rest > 0 ? rest : nil
+        postponed[item] = nil
         backoffs[item] = nil
     }
 }

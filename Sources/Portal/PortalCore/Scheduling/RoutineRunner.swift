@@ -8,6 +8,7 @@ protocol AnyRoutineRunner: Sendable {
     var failures: (label: String, count: Int) { get }
     func serve() async
     func wake()
+    func resumePausedWork()
     /// Wakes the routine, and returns the items that were due once it is idle again.
     func runDueItems() async -> Set<AnyHashable>
 }
@@ -88,6 +89,11 @@ final class RoutineRunner<Work: Routine>: AnyRoutineRunner {
             state.queue.startRound()
         }
         changes.continuation.yield()
+    }
+
+    func resumePausedWork() {
+        state.withLock { $0.queue.resumePostponed() }
+        wake()
     }
 
     func interrupt<Value>(_ item: Work.Item, then change: () async throws -> Value) async throws
@@ -215,6 +221,10 @@ final class RoutineRunner<Work: Routine>: AnyRoutineRunner {
             state.withLock { $0.queue.markOverdue(item) }
             changes.continuation.yield()
             return note(.failed(TimedOut()), of: item)
+        case .failed(is KeyIsPaused):
+            let time: UInt64 = clock.milliseconds + Scheduler.pausedKeyMilliseconds
+            state.withLock { $0.queue.postpone(item, until: time) }
+            return nil
         case .failed(let error):
             let backoff: Backoff = state.withLock { $0.queue.fail(item, at: clock.milliseconds) }
             report.failed(error, backoff)

@@ -18,6 +18,8 @@ package final class Scheduler: Service {
     static let queryTimeLimit: Duration = .seconds(600)
     /// After a failed query for due items.
     static let queryPauses: ClosedRange<Duration> = Duration.seconds(1)...Duration.seconds(60)
+    /// How long an item waits whose key is paused. A command can unlock it at any time.
+    static let pausedKeyMilliseconds: UInt64 = 60_000
     /// Routines that keep making each other due must not hang ``runUntilIdle()``.
     private static let passLimit: Int = 100
 
@@ -60,6 +62,11 @@ package final class Scheduler: Service {
     /// Has routines look for due items before their interval is over.
     package func wake<Work: Routine>(_ type: Work.Type) {
         for runner in runners(of: type) { runner.wake() }
+    }
+
+    /// Tries the items again whose keys were paused.
+    package func resumePausedWork() {
+        for runner in runners.withLock({ $0 }) { runner.resumePausedWork() }
     }
 
     /// Cancels an item's run, and keeps it from running while a user changes it.

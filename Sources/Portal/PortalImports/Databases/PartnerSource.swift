@@ -102,8 +102,8 @@ package struct PartnerSourceFile: Sendable {
 }
 
 extension Keyring {
-    func open(_ source: PartnerSource) -> SigningKey? {
+    func open(_ source: PartnerSource) async throws -> SigningKey? {
         guard let key = source.key, let seed = [UInt8](hex: source.seed) else { return nil }
-        return open(seed, at: PartnerSource.place(key))
+        return try await open(seed, at: PartnerSource.place(key))
     }
 }

@@ -69,6 +69,9 @@ package struct PullDatabases: Routine {
 
     /// Records the new rows like an uploaded file; nil if there are none.
     private func record(_ source: PartnerSource, since: UInt64) async throws -> Job? {
+        guard let key = try await context.keys.open(source) else {
+            throw ClientFailure.refused("its key is no longer available; add it again")
+        }
         let path = context.folder + "/source-" + source.name
         defer { try? FileManager.default.removeItem(atPath: path) }
         let answer = try await PartnerAnswer(
@@ -81,9 +84,6 @@ package struct PullDatabases: Routine {
                 UploadedFile(path: path, account: source.account, choices: source.choices))
         } catch let problem as ImportProblem {
             throw ClientFailure.failed(problem.phrase)
-        }
-        guard let key = context.keys.open(source) else {
-            throw ClientFailure.refused("its key is no longer available; add it again")
         }
         let id: Int64
         do {

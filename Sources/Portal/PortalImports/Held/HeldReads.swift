@@ -24,7 +24,7 @@ extension PortalContext {
         var moved: [HeldReads] = []
         for held in try await store.heldReads() {
             let place: Seal.Place = HeldReads.place(held.entry)
-            guard let old = keys.open(held.seed, at: place), replaced.contains(old.publicKey) else {
+            guard let old = keys.publicKey(of: held.seed, at: place), replaced.contains(old) else {
                 continue
             }
             moved.append(

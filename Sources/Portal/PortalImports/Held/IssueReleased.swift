@@ -30,7 +30,9 @@ package struct IssueReleased: Routine {
         guard let review = try await context.client.find(.review(entry)), review.status != .held,
             let held = try await context.store.heldReads(entry)
         else { return }
-        if review.awaitsIssue, let key = context.keys.open(held.seed, at: HeldReads.place(entry)) {
+        if review.awaitsIssue,
+            let key = try await context.keys.open(held.seed, at: HeldReads.place(entry))
+        {
             // A source's new key may not be final yet.
             guard try await context.client.find(.key(key.publicKey)) != nil else { return }
             do {

@@ -33,7 +33,7 @@ package struct JobImport: ChildTask {
         _ id: Int64, _ context: PortalContext, _ record: (Job, Signer) async throws -> Void
     ) async throws {
         guard let job = try await context.store.job(id), let sealed = job.seed,
-            let key = context.keys.open(sealed, at: Job.place(id))
+            let key = try await context.keys.open(sealed, at: Job.place(id))
         else { throw ClientFailure.refused(Phrase("The key of this job is no longer available.")) }
         if job.choices.servesClients == true,
             try await context.client.get(.key(key.publicKey)).account != job.account

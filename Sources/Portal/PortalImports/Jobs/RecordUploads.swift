@@ -63,6 +63,8 @@ package final class RecordUploads: Routine {
         try await jobs.exclusively(for: queued.account, job: id) {
             // It may have ended since the list was read.
             guard let job = try await context.store.job(id), job.state == .waiting else { return }
+            // The child process could report a paused key only as the job's failure.
+            _ = try await context.keys.open(job.seed ?? [], at: Job.place(id))
             let problem: ImportProblem? = try await record(job)
             try await end(job, problem == nil ? .done : .stopped, problem)
             failures.withLock { $0[id] = nil }

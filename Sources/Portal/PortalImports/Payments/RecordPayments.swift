@@ -52,7 +52,7 @@ package struct RecordPayments: Routine {
         var problem: Phrase?
         var retry: UInt64 = 0
         do {
-            guard let key = context.keys.open(sender.seed, at: Self.place(owner)) else {
+            guard let key = try await context.keys.open(sender.seed, at: Self.place(owner)) else {
                 throw ClientFailure.refused(Phrase("The key of this job is no longer available."))
             }
             // Its keys stay on the ledger for a while, so the ledger would not refuse them.

@@ -77,7 +77,7 @@ package struct Connection: Codable, Sendable, FetchableRecord, PersistableRecord
 
     package var account: AccountID { AccountID(accountNumber) }
     package var path: PortalURL { .source(id) }
-    var key: PublicKey? { PublicKey(bytes: Array(publicKey)) }
+    package var key: PublicKey? { PublicKey(bytes: Array(publicKey)) }
     var keyPlace: Seal.Place { Seal.Place(table: "connection", id: "\(id)") }
     /// Includes the host, so that a changed description cannot send them elsewhere.
     private var secretsPlace: Seal.Place {

@@ -3,7 +3,7 @@ package import Connectors
 import Foundation
 import GRDB
 import Ledger
-package import Localization
+import Localization
 import Logging
 package import PortalCore
 import Primitives
@@ -70,23 +70,10 @@ package struct ConnectionService: Sendable {
             }
             throw failure
         }
-        if let key = context.keys.open(Array(started.sealedSeed), at: started.keyPlace) {
+        if let key = try await context.keys.open(Array(started.sealedSeed), at: started.keyPlace) {
             // Also from keys that were removed before, such as by End access.
             let all: [PublicKey] = connection.keys.compactMap { PublicKey(hex: $0) }
             try await context.handOverHeldReads(from: Set(all), to: key)
-        }
-    }
-
-    /// Stops every inbox until an administrator replaces its secret.
-    package func stopInboxes(because reason: Phrase) async throws {
-        try await store.queue.write { db in
-            for var connection in try Connection.fetchAll(
-                db, sql: "SELECT * FROM connection WHERE inbox IS NOT NULL")
-            {
-                connection.state = .stopped
-                connection.problem = reason
-                try connection.save(db)
-            }
         }
     }
 

@@ -65,7 +65,9 @@ package struct RunConnections: Routine {
     private func signingKey(of connection: Connection, at now: Timestamp) async throws
         -> SigningKey?
     {
-        if let key = context.keys.open(Array(connection.sealedSeed), at: connection.keyPlace) {
+        if let key = try await context.keys.open(
+            Array(connection.sealedSeed), at: connection.keyPlace)
+        {
             if let record = try await context.client.find(.key(key.publicKey)) {
                 if record.validUntilEntry == nil { return key }
             } else if now.rawValue < connection.keyCreated + Self.keyTimeoutSeconds {

@@ -44,7 +44,11 @@ extension EntrySentence {
     }
 
     private func describe(_ change: V1.ChangeKeys) -> Phrase {
-        if change.add.isEmpty, change.remove.isEmpty { return Phrase("Changed their login") }
+        if change.add.isEmpty, change.remove.isEmpty {
+            if entry.channel == .ofCodeRule { return Phrase("Required two-factor login") }
+            let isOrder: Bool = entry.signers.contains { holders[$0.publicKey]?.kind == .order }
+            return isOrder ? Phrase("Ended by the client") : Phrase("Changed their login")
+        }
         // Upload keys come and go with their holders.
         let grants = change.add.filter { holders[$0.publicKey]?.isUploadKey != true }
         let added = titles(grants.map(\.publicKey))

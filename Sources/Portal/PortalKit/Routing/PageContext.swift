@@ -11,6 +11,7 @@ package struct PageContext: Sendable {
     package let sendsWebhooks: Bool
     package let answers: KeptAnswers
     let files: KeptFiles
+    let passwordPrompt: PasswordPrompt = PasswordPrompt()
 
     package init(
         _ authenticator: Authenticator, node: HostNode, settings: PortalSettings, sendsMail: Bool,

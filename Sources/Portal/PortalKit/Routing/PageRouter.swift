@@ -73,7 +73,7 @@ package struct PageRouter {
     package func post(_ path: PortalURL, _ make: @escaping Handler) {
         on(.post, path) { [gate] request, visit in
             let form: FormValues = try await FormValues(request)
-            guard var visit else {
+            guard let visit else {
                 var values: FormValues = FormValues()
                 for field in KeptForm(form, to: request.page).fields {
                     values.add(field.value, as: field.name)
@@ -81,11 +81,9 @@ package struct PageRouter {
                 let problem: Phrase = Phrase("Your session has expired. Log in to continue.")
                 return .page(gate.entrance.login(values, problem: problem))
             }
-            try FormOwner.check(form, visit.visitor, to: .form(request.page))
-            visit.values = form
-            return try await visit.answerInTime(request) {
-                $0.reloadable(try await make($0), at: request.page)
-            }
+            var sent: FileForm = FileForm()
+            sent.values = form
+            return try await Self.handle(sent, request, visit) { visit, _ in try await make(visit) }
         }
     }
 
@@ -95,17 +93,38 @@ package struct PageRouter {
         _ make: @Sendable @escaping (Visit, FileForm) async throws -> PortalAnswer
     ) {
         on(.post, path) { request, visit in
-            guard var visit else { return .redirect(.login(returningTo: request.uri.path)) }
-            return try await FileForm.receive(request) { form in
-                try FormOwner.check(
-                    form.values, visit.visitor, to: form.isMultipart ? .file : .form(request.page))
-                visit.values = form.values
-                let handle: Handler = { $0.reloadable(try await make($0, form), at: request.page) }
-                let size: Int = form.files.reduce(0) { $0 + $1.bytes.count }
-                guard size <= LongRequests.bodyLimit else { return try await handle(visit) }
-                return try await visit.answerInTime(request, handle)
+            guard let visit else { return .redirect(.login(returningTo: request.uri.path)) }
+            return try await FileForm.receive(request) {
+                try await Self.handle($0, request, visit, make)
             }
         }
+    }
+
+    /// A page that shows a lasting secret, and so needs a recent password. It needs a `post` too.
+    package func getSecret(_ path: PortalURL, _ make: @escaping Handler) {
+        get(path) { visit in
+            guard !visit.visitor.hasRecentPassword else { return try await make(visit) }
+            return visit.pages.passwordPrompt.ask(keeping: nil, at: path, visit)
+        }
+    }
+
+    private static func handle(
+        _ sent: FileForm, _ request: Request, _ visit: Visit,
+        _ make: @Sendable @escaping (Visit, FileForm) async throws -> PortalAnswer
+    ) async throws -> PortalAnswer {
+        let form: FileForm
+        switch try await visit.pages.passwordPrompt.check(sent, at: request.page, visit) {
+        case .proceed(let admitted): form = admitted
+        case .answer(let answer): return answer
+        }
+        try FormOwner.check(
+            form.values, visit.visitor, to: form.isMultipart ? .file : .form(request.page))
+        var visit: Visit = visit
+        visit.values = form.values
+        let handle: Handler = { $0.reloadable(try await make($0, form), at: request.page) }
+        let size: Int = form.files.reduce(0) { $0 + $1.bytes.count }
+        guard size <= LongRequests.bodyLimit else { return try await handle(visit) }
+        return try await visit.answerInTime(request, handle)
     }
 
     private static func toLogin(_ request: Request) -> PortalAnswer {

@@ -25,6 +25,10 @@ struct OverviewPage: VisitorPage {
     let claims: ClaimService
 
     func page(_ form: FormState) async throws -> PortalAnswer {
+        let isAdministrator: Bool = visitor.roles.contains(.admin) && !visitor.isClient
+        if isAdministrator, try await store.awaitsAccessReview(visitor.own) {
+            return .redirect(.restoredAccess)
+        }
         var model = try await accounts(form.values, at: context.clock.now)
         model.isClient = visitor.isClient
         model.offersFacilities = visitor.networkUsesRegistries
@@ -281,7 +285,14 @@ struct OverviewPage: VisitorPage {
         let all = try await loader.withUploads([own] + clients, at: now)
         let recovery: Attention = .pendingRecovery(
             mayCancel: !visitor.isClient && visitor.roles.contains(.admin))
-        let reminders: [Attention] = account.recovery?.due == nil ? [] : [recovery]
+        let missingSheet: Attention = Attention(
+            .document, .waiting, Phrase("Your account has no recovery sheet"),
+            Phrase("It lets you in when all passwords are lost."), Phrase("Make a new sheet"),
+            to: .newSheet)
+        let lacksSheet: Bool =
+            account.takeoverKey == nil && visitor.roles.contains(.admin) && !visitor.isClient
+        let reminders: [Attention] =
+            account.recovery?.due != nil ? [recovery] : lacksSheet ? [missingSheet] : []
 
         return OverviewModel(
             now: now, account: all[0], totals: totals, clients: Array(all.dropFirst()),

@@ -4,6 +4,7 @@ import Foundation
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 extension AccountCommand {
     struct Keys: AsyncParsableCommand {
@@ -48,18 +49,23 @@ extension AccountCommand {
         var roles: String
         @Option(help: "Public key, or its key file, to remove at once; may be repeated.")
         var remove: [PublicKeyArgument] = []
+        @Option(help: LeftoverChoice.help) var added: LeftoverChoice?
 
         func run() async throws {
             let roles = try KeyRoles(naming: roles, "--roles")
-            var action = ProtoChangeKeys()
-            action.remove = try remove.map { try $0.bytes("--remove") }
+            for key in remove { _ = try key.key("--remove") }
             for file in files { try KeyFile.refusePublicKey(file, option: "FILE") }
             _ = (try signing.account(), try signing.signingKey())
             let keys = try files.map { try AccountKeys.loadOrCreate($0, option: "FILE") }
+            let sentence: String = "\(files.count) added, \(remove.count) removed"
+            guard remove.isEmpty else {
+                return try await signing.remove(
+                    remove, option: "--remove", leftovers: added, adding: keys.map { ($0, roles) },
+                    saying: sentence)
+            }
+            var action = ProtoChangeKeys()
             action.add = keys.map { ProtoKeyGrant($0.publicKey, roles) }
-            try await signing.submit(
-                .changeKeys(action), extraKeys: keys,
-                saying: "\(files.count) added, \(remove.count) removed")
+            try await signing.submit(.changeKeys(action), extraKeys: keys, saying: sentence)
         }
     }
 
@@ -68,18 +74,19 @@ extension AccountCommand {
             commandName: "remove",
             abstract: "Remove keys permanently.",
             discussion: """
-                The account's own admin key signs; one admin key must be left.
+                The account's own admin key signs; one admin key must be left. A pending recovery \
+                that a removed key proposed is cancelled.
 
                 Example: drec account keys remove trader.key --account A3 --key admin.key
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "Public keys, 64 hexadecimal digits each, or their key files.")
         var keys: [PublicKeyArgument]
+        @Option(help: LeftoverChoice.help) var added: LeftoverChoice?
 
         func run() async throws {
-            var action = ProtoChangeKeys()
-            action.remove = try keys.map { try $0.bytes("KEY") }
-            try await signing.submit(.changeKeys(action), saying: "\(keys.count) removed")
+            try await signing.remove(
+                keys, option: "KEY", leftovers: added, saying: "\(keys.count) removed")
         }
     }
 
@@ -89,7 +96,7 @@ extension AccountCommand {
             abstract: "Take an account over with its takeover key.",
             discussion: """
                 Ends every delegation, removes every key and puts one new key in their place. \
-                The takeover key is --key; it is spent, so name the next one.
+                The takeover key is --key; it is spent, so the account gets a new one.
 
                 Example: drec account take-over --new-key fresh.key --next-takeover-key \
                 vault2.key --key vault.key --account A4
@@ -97,22 +104,37 @@ extension AccountCommand {
         @OptionGroup var signing: SigningOptions
         @Option(help: "Key file of the account from now on; created if missing.")
         var newKey: String
-        @Option(help: "Public key, or its key file, for the next takeover; none if omitted.")
+        @Option(help: "Public key, or its key file, for the next takeover; a new file if omitted.")
         var nextTakeoverKey: PublicKeyArgument?
 
         func run() async throws {
             try KeyFile.refusePublicKey(newKey, option: "--new-key")
             var action = ProtoTakeOver()
-            if let nextTakeoverKey {
-                action.takeoverKey = try nextTakeoverKey.bytes("--next-takeover-key")
-            }
+            let option: String = "--next-takeover-key"
+            let named: Data? = try nextTakeoverKey?.bytes(option)
             let id = try signing.account()
             _ = try signing.signingKey()
             let key = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             action.keys = [ProtoKeyGrant(key.publicKey, .all)]
-            try await signing.submit(
-                .takeOver(action), extraKeys: [key],
-                saying: "\(id) has one key, \(key.publicKey), and no delegate")
+            try await NewTakeoverKey.provide(named, option: option, beside: newKey) { next in
+                action.takeoverKey = next
+                try await signing.submit(
+                    .takeOver(action), extraKeys: [key],
+                    saying: "\(id) has one key, \(key.publicKey), and no delegate")
+            }
+            await withdrawRecoveries(
+                by: Signer(client: signing.client, account: id, keys: [key], path: ""))
+        }
+
+        /// The takeover is final, so a failure here must not fail the command.
+        private func withdrawRecoveries(by signer: Signer) async {
+            do {
+                for client in try await KeyRemoval.cancelRecoveries(by: signer, channel: .cli) {
+                    Output.note("cancelled the recovery of \(client), which a removed key proposed")
+                }
+            } catch {
+                Output.note("drec: clients' pending recoveries need drec account veto: \(error)")
+            }
         }
     }
 }

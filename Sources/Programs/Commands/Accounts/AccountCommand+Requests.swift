@@ -29,7 +29,7 @@ extension AccountCommand {
         @Option(help: "Legal name of the organisation; none for an individual.") var name: String =
             ""
         @Option(help: "The new account's country.") var country: String?
-        @Option(help: "Public key, or its key file, that can take the account over.")
+        @Option(help: "Public key, or its key file, for a takeover; a new file if omitted.")
         var takeoverKey: PublicKeyArgument?
         @Flag(help: "Let the sponsor and the initiative recover the new account.")
         var allowRecovery: Bool = false
@@ -45,11 +45,24 @@ extension AccountCommand {
             let key: any AccountKey = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             let grants: [ProtoKeyGrant] = [ProtoKeyGrant(key.publicKey, granted)]
             registration?.keys = grants
-            let file: RequestFile = try RequestFile(
-                registration.map { .registerAccount($0) } ?? .changeKeys(.with { $0.add = grants }),
-                signedBy: key, for: to, network: network, at: node.client.clock.now)
-            try NewFile.write(Array(file.text.utf8), to: out)
-            file.warnWithoutTakeoverKey()
+            func write(_ action: ProtoTransactionBody.OneOf_Action) throws -> RequestFile {
+                let file: RequestFile = try RequestFile(
+                    action, signedBy: key, for: to, network: network, at: node.client.clock.now)
+                try NewFile.write(Array(file.text.utf8), to: out)
+                return file
+            }
+            let file: RequestFile
+            if var action = registration {
+                let named: Data? = takeoverKey == nil ? nil : action.takeoverKey
+                file = try await NewTakeoverKey.provide(
+                    named, option: "--takeover-key", beside: newKey
+                ) { takeover in
+                    action.takeoverKey = takeover
+                    return try write(.registerAccount(action))
+                }
+            } else {
+                file = try write(.changeKeys(.with { $0.add = grants }))
+            }
             node.answer(
                 ["file": .string(out), "fingerprint": .string(file.fingerprint)],
                 or: "Send \(out) to \(recipient.name), and confirm its fingerprint by phone: "
@@ -107,11 +120,7 @@ extension AccountCommand {
 
 extension RequestFile {
     fileprivate func warnWithoutTakeoverKey() {
-        guard registration?.kind == .authority, registration?.takeoverKey.isEmpty == true else {
-            return
-        }
-        Output.note(
-            "unsafe: this member could not regain its account: make the request with --takeover-key"
-        )
+        guard registration?.takeoverKey.isEmpty == true else { return }
+        Output.note("unsafe: the new account has no takeover key: ask for a new request file")
     }
 }

@@ -43,7 +43,10 @@ struct AccountCommand: AsyncParsableCommand {
         @Option(help: "Roles of the delegate: devices,metering,trading,attesting,admin.")
         var delegateRoles = ""
         @Option(
-            help: "Public key, or its key file, that can end every delegation and key later.")
+            help: """
+                Public key, or its key file, that can end every delegation and key later; a new \
+                file if omitted.
+                """)
         var takeoverKey: PublicKeyArgument?
         @Option(help: "Off-chain profile field, name=value; may be repeated.")
         var profile: [String] = []
@@ -59,9 +62,7 @@ struct AccountCommand: AsyncParsableCommand {
                 action.delegateRoles =
                     try KeyRoles(naming: delegateRoles, "--delegate-roles").rawValue
             }
-            if let takeoverKey {
-                action.takeoverKey = try takeoverKey.bytes("--takeover-key")
-            }
+            let named: Data? = try takeoverKey?.bytes("--takeover-key")
             let document = try Profile(arguments: profile, "--profile")
             if let document { action.profileRoot = Data(document.root.bytes) }
             // Made last: wrong usage leaves no file behind.
@@ -70,7 +71,12 @@ struct AccountCommand: AsyncParsableCommand {
             let key = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             action.keys = [ProtoKeyGrant(key.publicKey, .all)]
             try await KeptProfiles.keeping([document].compactMap { $0 }, signer) { kept in
-                let receipt = try await signing.submit(.registerAccount(action), extraKeys: [key])
+                let receipt: FinalReceipt = try await NewTakeoverKey.provide(
+                    named, option: "--takeover-key", beside: newKey
+                ) { takeover in
+                    action.takeoverKey = takeover
+                    return try await signing.submit(.registerAccount(action), extraKeys: [key])
+                }
                 if let document {
                     try await signer.client.upload([document], kept?.path)
                 }
@@ -112,6 +118,9 @@ struct AccountCommand: AsyncParsableCommand {
                 "holds \(sum) kWh" + (years.isEmpty ? "" : ": \(years.joined(separator: ", "))")
                     + (faults + others).joined()
             )
+            let account: V1.Account = try await node.client.get(.account(id))
+            guard account.takeoverKey == nil, account.recovery?.pendingKey == nil else { return }
+            Output.note("\(id) has no takeover key: drec account recover --takeover-key names one")
         }
     }
 

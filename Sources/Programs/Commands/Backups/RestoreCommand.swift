@@ -78,7 +78,12 @@ struct RestoreCommand: AsyncParsableCommand {
                 + "and tell the administrators.",
             manifest.authorities > 1
                 ? "Passwords and inbox secrets that were replaced after the backup will not work."
-                : "Every user must choose a new password, and every inbox needs a new secret.",
+                : """
+                Access that was ended after the backup may be back, so all logins, tokens, orders, \
+                sources and inboxes are paused. Once the node runs, ask each account's owner for \
+                a present administrator, and run drec portal unlock LOGIN. That user confirms the \
+                rest, and ends key files and recoveries again.
+                """,
         ]
     }
 

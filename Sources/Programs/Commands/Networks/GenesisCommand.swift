@@ -40,7 +40,13 @@ struct GenesisCommand: AsyncParsableCommand {
                 log: try KeyFile.load(logKey, option: "--log-key").publicKey, yields: yields,
                 routes: try founding.routes())
             try document.adoptSettings(for: founding.purpose)
-            try GenesisFile.write(document, to: file)
+            if let violation = document.violation { throw ClientFailure.failed("\(violation)") }
+            try NewFile.requireFree(file)
+            try await NewTakeoverKey.provide(nil, option: "--initiative-key", beside: initiativeKey)
+            {
+                document.initiative.takeoverKey = PublicKey(bytes: $0)
+                try GenesisFile.write(document, to: file)
+            }
             let answer: CanonicalJSON = [
                 "network": .string(name), "hash": .string(document.hash.hex),
             ]

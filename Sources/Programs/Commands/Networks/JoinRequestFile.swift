@@ -27,7 +27,7 @@ package enum JoinRequestFile {
         legalName: String, country: CountryCode, address: String, accountKey: String? = nil
     ) throws -> JoinRequest {
         try NewFile.requireFree(directory)
-        let keys = try JoinRequest.Keys.random(withTakeoverKey: true)
+        let keys = try JoinRequest.Keys.random()
         var request = JoinRequest(
             network: network, name: name, isInitiative: isInitiative, legalName: legalName,
             country: country, address: address, keys: keys)
@@ -52,11 +52,11 @@ package enum JoinRequestFile {
 }
 
 extension JoinRequest.Keys {
-    static func random(withTakeoverKey: Bool = false) throws -> Self {
+    static func random() throws -> Self {
         var keys: Self = try Self(
             account: KeyFile.random(), vote: KeyFile.random(), tls: KeyFile.random(),
             log: KeyFile.random())
-        if withTakeoverKey { keys.takeover = try KeyFile.random() }
+        keys.takeover = try KeyFile.random()
         return keys
     }
 

@@ -70,7 +70,7 @@ package struct LocalNetwork: Equatable, Sendable {
         let ports = try PortPlan.ports(of: plan)
         let yields = try plan.yields.map { try YieldTable.yields(in: $0) } ?? []
         let keys = try (0..<plan.authorities).map { _ in
-            try JoinRequest.Keys.random(withTakeoverKey: plan.purpose == .production)
+            try JoinRequest.Keys.random()
         }
         let document = try document(plan, keys, yields, founded)
         if let violation = document.violation { throw ClientFailure.failed("\(violation)") }

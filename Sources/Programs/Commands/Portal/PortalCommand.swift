@@ -15,8 +15,10 @@ struct PortalCommand: AsyncParsableCommand {
             commandName: "unlock",
             abstract: "Let a user log in whom a restore has locked out.",
             discussion: """
-                The password of the backup then serves to choose a new one. The user has replaced \
-                that password, so somebody else may know it: do this while you speak with the user.
+                The password of the backup then serves to choose a new one. Somebody else may know \
+                that password, and the user may have left since the backup: ask the account's \
+                owner first. An administrator then confirms the account's other paused access.
+
                 Example: drec portal unlock jane --config node-0/node.json
                 """)
 

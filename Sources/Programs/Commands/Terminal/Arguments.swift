@@ -45,9 +45,14 @@ struct PublicKeyArgument: ExpressibleByArgument {
     init(argument: String) { text = argument }
 
     /// - Parameter option: named where the key cannot be read.
-    func bytes(_ option: String) throws -> Data {
-        Data(try (PublicKey(hex: text) ?? AccountKeys.load(text, option: option).publicKey).bytes)
+    func key(_ option: String) throws -> PublicKey {
+        try PublicKey(hex: text) ?? AccountKeys.load(text, option: option).publicKey
     }
+
+    func bytes(_ option: String) throws -> Data { Data(try key(option).bytes) }
+
+    /// Whether the user has the private key.
+    var isFile: Bool { PublicKey(hex: text) == nil }
 }
 
 extension DeviceRanges {

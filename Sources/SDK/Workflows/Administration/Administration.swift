@@ -11,7 +11,6 @@ package enum Administration: Equatable, Sendable {
     /// No roles end the delegation.
     case delegate(AccountID, KeyRoles)
     case comment(on: LogIndex, String, against: Bool = false)
-    case removeKeys([PublicKey])
     case cancelYield(CountryCode, effective: Timestamp)
     case revokeAttestation(LogIndex, attestor: AccountID, ProtoRevocationReason)
 
@@ -33,7 +32,6 @@ package enum Administration: Equatable, Sendable {
                     $0.against = against
                     $0.reason = reason.split(whereSeparator: \.isWhitespace).joined(separator: " ")
                 })
-        case .removeKeys(let keys): .changeKeys(.with { $0.remove = keys.map { Data($0.bytes) } })
         case .cancelYield(let country, let effective):
             .cancelPending(
                 .with {

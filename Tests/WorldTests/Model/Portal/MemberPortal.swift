@@ -21,8 +21,6 @@ final class MemberPortal {
     /// By account.
     var tokens: [String: Token] = [:]
     var sources: [Source] = []
-    /// Inboxes without a secret since a restore. They keep their links until they are deleted.
-    var deadSources: [Source] = []
     /// By account, where a user has changed it.
     var passwords: [String: String] = [:]
     /// The devices to which a plant's counter was linked by mistake.

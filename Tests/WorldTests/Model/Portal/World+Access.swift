@@ -24,40 +24,50 @@ extension World {
         return session.browser
     }
 
-    /// Nobody can tell a single authority which passwords and secrets were replaced since its
-    /// backup, so all are renewed.
+    /// Nobody can tell a single authority which access was ended since its backup, so all of it is
+    /// paused until the operator and the administrators have confirmed it.
     func renewAccess(_ portal: MemberPortal) throws {
+        for source in portal.sources where source.kind != .vendor {
+            let path = source.kind == .counters ? "/write" : "/v1/in/payments"
+            require(
+                try call(path, with: source.secret, body: "").status == 503, .access,
+                "a restore revives an inbox's secret")
+        }
+        for (account, token) in portal.tokens.sorted(by: { $0.key < $1.key }) {
+            let status = try call("/v1/acting/\(account)/notifications", with: token.secret).status
+            require([401, 503].contains(status), .access, "a restore revives a token")
+        }
+        try writeSettings(portal)
         for (account, session) in portal.sessions.sorted(by: { $0.key < $1.key }) {
             let browser = session.browser
             require(
                 try browser.get("/my/people").path == "/my/login", .access,
                 "a restore revives a session")
             let old = portal.passwords[account] ?? Self.password
-            let page = try browser.post("/my/login", ["login": "ann-\(account)", "password": old])
+            let login = ["login": "ann-\(account)", "password": old]
+            require(
+                try browser.post("/my/login", login).path == "/my/login", .access,
+                "a restore revives a login")
+            let unlocked = try execute("portal unlock ann-\(account) --config @portal.json")
+            require(unlocked.isAccepted, .recovery, "a login cannot be unlocked", unlocked.text)
+            let page = try browser.post("/my/login", login)
             require(page.path == "/my/you", .access, "a restore revives a password", page.text)
             let new = "\(old) and \(portal.passwords.count) zebras"
             let changed = try browser.post(
                 "/my/you", ["do": "password", "old": old, "new": new])
-            require(changed.path == "/my", .access, "a password cannot be renewed", changed.text)
+            require(
+                changed.path == "/my/restored", .access, "a password cannot be renewed",
+                changed.text)
+            var form = ["codes": "optional", "sheet": "yes"]
+            for box in changed.html.matches(of: /name="(confirm-\w+)"/) {
+                form[String(box.1)] = "yes"
+            }
+            let confirmed = try browser.post("/my/restored", form)
+            require(
+                confirmed.path == "/my/people", .recovery, "access cannot be confirmed",
+                confirmed.text)
             portal.passwords[account] = new
             portal.sessions[account]?.lastUse = now
-        }
-        for source in portal.sources where source.kind != .vendor {
-            let path = source.kind == .counters ? "/write" : "/v1/in/payments"
-            require(
-                try call(path, with: source.secret, body: "").status == 401, .access,
-                "a restore revives an inbox's secret")
-            let page = try browser(of: source.device.owner)?.post(
-                source.path, ["do": "secret", "sure": "yes"])
-            if let secret = page?.html.secret(after: "drecin_") {
-                source.secret = secret
-            } else {
-                require(
-                    suspended.contains(source.device.owner), .recovery, "a secret cannot be renewed"
-                )
-                portal.sources.removeAll { $0 === source }
-                portal.deadSources.append(source)
-            }
         }
         try check(after: Outcome())
     }

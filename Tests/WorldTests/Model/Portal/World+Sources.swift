@@ -41,10 +41,6 @@ extension World {
         _ kind: Source.Kind, to device: Device, daysAgo: Int, measuring plant: Plant? = nil
     ) throws -> Bool {
         guard let portal, let browser = try browser(of: device.owner) else { return false }
-        for dead in portal.deadSources where dead.device.plant == device.plant {
-            guard try delete(dead) else { return false }
-            portal.deadSources.removeAll { $0 === dead }
-        }
         let first = today - Double(daysAgo) * .day
         let form = kind == .vendor ? StandInVendor.form : ["vendor": "inbox:counters"]
         if kind == .vendor { updateSite(of: device.plant) }

@@ -61,7 +61,9 @@ final class TestUser {
 
     private func cookie() async throws -> String {
         let now = member.services.context.clock.seconds
-        if let session, now < session.start + PortalStore.idleSeconds / 2 { return session.cookie }
+        if let session, now < session.start + PortalStore.recentPasswordSeconds / 2 {
+            return session.cookie
+        }
         let cookie = try await member.services.authenticator.begin(login.person, login.box)
         session = (cookie, now)
         return cookie
