@@ -180,4 +180,4 @@ if __name__ == "__main__":
     results = inspections(pathlib.Path(sys.argv[1]))
     for result in results:
         print(json.dumps(result))
-    sys.exit(0 if all(result["holds"] for result in results) else 1)
+    sys.exit(0 if all(result["holds"] for result in results) else 3)

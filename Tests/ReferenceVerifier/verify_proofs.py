@@ -3,13 +3,14 @@
 Sources/Manual/Internals/Proof-format.md and the .proto files alone. The steps are here; proof_pieces.py has what
 files are made of, proof_axes.py what entries did with energy and D-RECs, proof_verified.py what verified energy needs
 besides, proof_standing.py the D-RECs' standing, proof_disclosed.py fields of profiles, proof_fields.py the
-messages' fields, proof_sales.py escrow and consents, proof_parts.py the parts of reports.
+messages' fields, proof_sales.py escrow and consents, proof_parts.py the parts of reports, statement_check.py the
+text of saved statements.
 
     verify_proofs.py FILE --genesis genesis.json [--require-witness K] [--min-checkpoint FILE]
 
 Prints a line for each step, and where all that is mandatory holds who verified the energy, what is frozen, what
-official registries issued and retired, the standing, and the fields shown of a profile. It exits with 0 only then.
-The last line is the verdict. Needs PyNaCl.
+official registries issued and retired, the standing, and the fields shown of a profile. The last line is the verdict,
+and the exit code is that of `drec verify`. Needs PyNaCl.
 """
 
 import argparse
@@ -25,6 +26,8 @@ import proof_recalls
 import proof_sales
 import proof_standing
 import proof_verified
+import statement_check
+import statement_page
 from proof_axes import (
     check_placed, check_range, check_runs, common, event, meeting, missing, owner_named_by, placed_by, ranges, read_of,
     span_of, touched, version_of, withdrawal, withdraws)
@@ -36,6 +39,7 @@ from proof_verified import energy_issued, energy_of, is_within, watt_hours
 
 STEPS = ["format", "genesis", "authorities", "head", "log", "signatures", "state", "keys",
          "lineage", "energy", "witnesses"]
+EXIT_CODES = {"good": 0, "invalid": 1, "damaged": 2, "faulty": 3}
 MEDIA_TYPES = [f"application/vnd.drec.proof.v{place + 1}+json" for place in range(len(VERSIONS))]
 # What an action needs a signer for: admin 1, devices 2, metering 4, trading 8.
 ROLES = {"submit_reads": 4, "withdraw_reads": 4, "mint": 4, "trade": 8, "redeem": 8, "retire": 8, "reserve": 8,
@@ -67,12 +71,12 @@ def single_read(item):
 
 class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
     def __init__(self, raw, genesis, witnesses=0, minimum=None):
-        self.raw, self.genesis = raw, genesis
+        self.raw, self.genesis = statement_page.trimmed(raw), genesis
         self.demanded, self.minimum = witnesses, minimum
         self.verdicts, self.reasons, self.witnesses = {}, {}, 0
         # What is judged once: entries that moved lots, and verifications.
         self.moved, self.verified = {}, {}
-        self.disclosure = None
+        self.disclosure = self.page_difference = None
 
     def run(self):
         needs = {"genesis": ["format"], "authorities": ["genesis"], "head": ["authorities"],
@@ -87,6 +91,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 self.verdicts[step] = getattr(self, "check_" + step)() or "holds"
             except Refused as refused:
                 self.verdicts[step], self.reasons[step] = "fails", str(refused)
+        if self.is_proved and self.raw.startswith(b"<"):
+            self.page_difference = statement_check.difference(self.raw, self)
         return self
 
     @property
@@ -95,7 +101,13 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
 
     @property
     def holds(self):
-        return self.is_proved and (self.disclosure is None or self.is_registered)
+        return self.is_proved and not self.page_difference and (self.disclosure is None or self.is_registered)
+
+    @property
+    def verdict(self):
+        if not self.holds:
+            return "damaged" if self.verdicts["format"] == "fails" else "invalid"
+        return "faulty" if self.fault() else "good"
 
     @property
     def is_registered(self):
@@ -596,7 +608,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             found = [span for span in found if common(span, energy)]
             need(all(one[3] < other[2] for one, other in zip(found, found[1:])), "energy twice")
             need(not missing(energy, found + unread), "energy without a read")
-        self.check_claims(placed, self.check_withdrawn(placed, withdrawals))
+        self.withdrawn = self.check_withdrawn(placed, withdrawals)
+        self.check_claims(placed, self.withdrawn)
         self.check_order(withdrawals)
         need(self.explaining == set(self.by_index), "an entry of no use")
         need(not self.unused, "a leaf of no use")
@@ -775,16 +788,19 @@ def main():
         with open(asked.file, "rb") as file, open(asked.genesis, "rb") as genesis:
             proof = Proof(file.read(), genesis.read(), asked.require_witness, minimum).run()
     except (OSError, Refused, UnicodeError) as error:
-        sys.exit(f"Nothing was checked: {error}")
+        print(f"Nothing was checked: {error}", file=sys.stderr)
+        return EXIT_CODES["damaged"]
     for step in STEPS:
         print(f"{step:12}{proof.verdicts[step]:11}{proof.reasons.get(step, '')}".rstrip())
     if proof.holds:
         found = [*proof.findings(), *proof.standing_lines(), *(proof.disclosure.findings() if proof.disclosure else ())]
         print("".join(line + "\n" for line in found), end="")
+    elif proof.page_difference:
+        print(f"The page differs from its proof: {proof_verified.shown(proof.page_difference)}.")
     elif proof.is_proved:
         print("The fields that it shows of a profile are not the registered ones.")
     print(f"The proof holds.{proof.fault()}" if proof.holds else "The proof does not hold.")
-    return 0 if proof.holds else 1
+    return EXIT_CODES[proof.verdict]
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@
 
 It was written from Claim-format.md in Sources/Energy/Claims alone, and reads the page's template from
 Sources/Energy/Claims. It holds one proof at a time, and compares computed files by their hashes. The steps are here,
-and the rest is in report_*.py. Ends with 0 only if the report holds. Needs PyNaCl.
+and the rest is in report_*.py. The exit code is that of `drec verify`. Needs PyNaCl.
 """
 
 import argparse
@@ -22,6 +22,7 @@ from report_claim import read_claim, read_declared
 from report_figures import Figures, hour_lines
 from report_page import filled, page
 from report_proofs import Parts
+from verify_proofs import EXIT_CODES
 
 HEADINGS = {
     "match.csv": "market,start,demand_wh,eligible_wh,matched_wh\n",
@@ -85,8 +86,10 @@ def verify(file: BinaryIO, genesis: bytes) -> dict:
             need(archive.digest(name) == hasher.digest(), f"{name} differs from its recomputation")
     except (Refused, Unreadable) as fault:
         failed = "archive" if isinstance(fault, Unreadable) else step
-        return {"holds": False, "failedStep": failed, "reason": str(fault), "report": None}
-    return {"holds": True, "failedStep": None, "reason": None, "report": recomputation.report}
+        return {"holds": False, "verdict": "damaged" if failed == "archive" else "invalid", "failedStep": failed,
+                "reason": str(fault), "report": None}
+    verdict = "faulty" if recomputation.report["leftOut"] else "good"
+    return {"holds": True, "verdict": verdict, "failedStep": None, "reason": None, "report": recomputation.report}
 
 
 def main() -> int:
@@ -107,7 +110,7 @@ def main() -> int:
         print("".join(filled(SUMMARY, verdict["report"])))
     else:
         print(f"The report fails in the step {verdict['failedStep']}: {shown(verdict['reason'])}")
-    return 0 if verdict["holds"] else 1
+    return EXIT_CODES[verdict["verdict"]]
 
 
 if __name__ == "__main__":

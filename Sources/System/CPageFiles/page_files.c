@@ -15,6 +15,10 @@ static const unsigned char verifier_style[] = {
 #embed "../../Web/Explorer/BrowserVerifier/verify.css" suffix(, 0)
 };
 
+static const unsigned char statement_rules[] = {
+#embed "../../Web/Explorer/BrowserVerifier/statement-rules.json" suffix(, 0)
+};
+
 static const unsigned char *const verifier_modules[] = {
     (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/words.js" suffix(, 0)
@@ -67,6 +71,12 @@ static const unsigned char *const verifier_modules[] = {
     }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/statement.js" suffix(, 0)
     }, (const unsigned char[]){
+#embed "../../Web/Explorer/BrowserVerifier/page-text.js" suffix(, 0)
+    }, (const unsigned char[]){
+#embed "../../Web/Explorer/BrowserVerifier/statement-values.js" suffix(, 0)
+    }, (const unsigned char[]){
+#embed "../../Web/Explorer/BrowserVerifier/saved-statement.js" suffix(, 0)
+    }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/proof-check.js" suffix(, 0)
     }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/page-parts.js" suffix(, 0)
@@ -106,6 +116,8 @@ const unsigned char *drec_share_picture(void) { return share_picture; }
 size_t drec_share_picture_size(void) { return sizeof share_picture; }
 
 const char *drec_verifier_style(void) { return (const char *)verifier_style; }
+
+const char *drec_statement_rules(void) { return (const char *)statement_rules; }
 
 const char *drec_verifier_module(size_t index) { return (const char *)verifier_modules[index]; }
 

@@ -28,15 +28,6 @@ extension ProofReport {
             for field in disclosed { Output.line("  \(field.name): \(field.value)") }
             Output.line("")
         }
-        if isInPage {
-            Output.line(
-                """
-                The proof is embedded in a page. The rest of the page was not checked: compare it \
-                with the proof.
-                """)
-        }
-        Output.line(
-            holds ? "The proof holds.\(statement?.fault ?? "")" : "The proof does not hold.")
     }
 
     /// What the state says is as of a block. Of a device it says what one revision is.

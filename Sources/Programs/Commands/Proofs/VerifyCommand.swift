@@ -21,9 +21,6 @@ struct VerifyCommand: AsyncParsableCommand {
             --min-checkpoint requires the log to equal or extend one seen earlier. Both cover only \
             the log's entries: owners and "unspent" are state, which rests on the votes alone.
 
-            In a saved statement only the embedded proof is checked: compare the rest of the page \
-            with what the proof says.
-
             Example: drec verify drec.proof.json --genesis genesis.json
             """)
     @Argument(
@@ -55,7 +52,11 @@ struct VerifyCommand: AsyncParsableCommand {
         }
         let verdict: FileVerdict = try await verify(demands)
         if verdict == .damaged {
-            Output.note("drec: \(file.singleLine) is damaged or of another format. Get it again.")
+            Output.note(
+                """
+                drec: \(file.singleLine) is damaged or of another format. Get it again: a \
+                statement as HTML, not as PDF or MHTML, and a report as its ZIP file.
+                """)
         }
         guard verdict == .good else { throw verdict.exitCode }
     }
@@ -76,9 +77,10 @@ struct VerifyCommand: AsyncParsableCommand {
         if bytes.starts(with: "PK".utf8) {
             return try await verifyReport(genesis: founding, demands)
         }
-        let report = ProofCheck.report(on: bytes, genesis: founding, demands: demands)
-        let today: StandingCheck? = try await .init(report, at: online, genesis: founding)
-        return show(FileVerdict(report), today, json: report.json, text: report.tell)
+        let proof: CheckedProof = try .init(bytes, genesis: founding, demands: demands)
+        let today: StandingCheck? =
+            proof.verdict.holds ? try await .init(proof.report, at: online, genesis: founding) : nil
+        return show(proof.verdict, today, json: proof.json, text: proof.tell)
     }
 
     private func verifyReport(genesis: [UInt8], _ demands: ProofCheck.Demands) async throws

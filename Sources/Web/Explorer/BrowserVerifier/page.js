@@ -11,7 +11,7 @@ import { reportDetails, reportVerdict } from "./report-parts.js";
 import { todaysStanding } from "./today.js";
 import { consideringToday, fileVerdict } from "./verdict.js";
 import { evidenceLines, headlineOf, verifiedTables } from "./verified-parts.js";
-import { tr } from "./words.js";
+import { fragment, tr } from "./words.js";
 
 const isSaved = !location.protocol.startsWith("http");
 const isExported = location.pathname.endsWith("/verify.html");
@@ -217,6 +217,11 @@ function checkWithProgress(file, demands, number, onCounted) {
 
 /** What a file that does not hold lacks. */
 function failure(report) {
+  if (report.pageDifference) {
+    return fragment(tr("This page does not show what its proof says. Ask for the statement’s "
+      + "number, and check that instead."), " ",
+    element("span", { lang: "en" }, written(`(${report.pageDifference})`)));
+  }
   const failed = report.steps.find((line) => line.verdict === "fails");
   if (!failed) return tr("The disclosed profile fields do not match the registered ones.");
   return tr("This file is not a valid proof. This check failed: “{check}” "
@@ -243,10 +248,8 @@ function showProof(report, sources) {
   result.replaceChildren(
     ...(hasWrongFile(report) ? [element("p", { class: "note", id: "advice" },
       tr("Check that each file is in its own field, and that both are from one network. Use the "
-        + "proof as you received it: saving it in an editor can change it."))] : []),
-    ...(report.inPage ? [element("p", { class: "note" }, tr("The proof is embedded in a page. "
-      + "Anything else that page says was not checked: "
-      + "compare it with what is proved here."))] : []),
+        + "proof as you received it: saving it in an editor can change it."), " ",
+      tr("Save a statement as HTML, not as PDF or MHTML. A report is checked as its ZIP file."))] : []),
     ...(report.statement?.limits ?? []).map(
       (limit) => element("p", { class: "note" }, limit.localized)),
     levels(report), sources,

@@ -6,6 +6,7 @@ import { checkKeys, checkSignatures, readEntries, readState } from "./entries.js
 import { addEnergy } from "./energy.js";
 import { replayLineage } from "./lineage.js";
 import { hasFields, readGenesis, readProof, unwrapped } from "./proof-file.js";
+import { pageDifference, trimmedPage } from "./saved-statement.js";
 import { deviceOf, kilowattHours, statementOf, timeText, told } from "./statement.js";
 
 /** Names, and the steps that each needs. */
@@ -113,15 +114,19 @@ export async function runSteps(bytes, genesisBytes, demands) {
 export async function checkProof(
   bytes, genesisBytes, demands = { witnesses: 0, minimum: null },
 ) {
-  const run = await runSteps(bytes, genesisBytes, demands);
+  const run = await runSteps(trimmedPage(bytes), genesisBytes, demands);
   const { steps } = run;
   const verdictOf = (step) => steps.find((line) => line.step === step).verdict;
   const isProved = steps.every(({ verdict }) => verdict === "holds" || verdict === "not asked");
-  const holds = isProved && (!run.disclosure || await isRegistered(run.disclosure, run.replay));
+  const statement = isProved ? statementOf(run.replay) : null;
+  const difference = isProved && run.isInPage ? await pageDifference(run, statement) : null;
+  const holds = isProved && difference === null
+    && (!run.disclosure || await isRegistered(run.disclosure, run.replay));
   const isCurrent = verdictOf("state") === "holds";
   return {
     holds,
     inPage: run.isInPage === true,
+    pageDifference: difference,
     steps,
     levels: {
       included: verdictOf("signatures") === "holds",
@@ -131,7 +136,7 @@ export async function checkProof(
       } : null,
       witnessed: run.witnesses,
     },
-    statement: holds ? statementOf(run.replay) : null,
+    statement: holds ? statement : null,
     ...(holds && run.replay.revisions
       && { revisions: run.replay.revisions.map((revision) => deviceOf(revision, revision)) }),
     disclosed: holds && run.disclosure

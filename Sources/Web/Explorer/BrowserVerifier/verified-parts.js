@@ -25,6 +25,7 @@ function line(word, tone, ...content) {
 /** The headline and its tone, which is good only if the file shows no fault and can hide none. */
 export function headlineOf(report) {
   const { holds, statement } = report;
+  if (report.pageDifference) return ["state-failed", tr("The statement does not hold")];
   if (!holds) return ["state-failed", tr("The proof does not hold")];
   const { standing, depth, projects } = statement;
   if (fileVerdict(report) === "faulty") {

@@ -26,6 +26,7 @@ enum VerifierPage {
         document += Array("\">\n<style>".utf8) + style
         document += Array("</style>\n</head>\n<body>\n".utf8) + body.bytes
         document += ScriptCatalogue(language, patterns: patterns).element
+        document += statementRules
         document += ReportFormat.allCases.flatMap(template)
         document += Array("<script type=\"module\">".utf8) + script
         return document + Array("</script>\n</body>\n</html>\n".utf8)
@@ -62,6 +63,10 @@ enum VerifierPage {
         let id = "report-template-\(format.rawValue)"
         return Array("<script type=\"text/plain\" id=\"\(id)\">\(text)</script>\n".utf8)
     }
+
+    private static let statementRules: [UInt8] =
+        Array(#"<script type="application/json" id="statement-rules">"#.utf8)
+        + StatementRules.bytes.replacing("<".utf8, with: #"\u003c"#.utf8) + "</script>\n".utf8
 
     private static let style: [UInt8] =
         Stylesheet.bytes + String(cString: drec_verifier_style()).utf8

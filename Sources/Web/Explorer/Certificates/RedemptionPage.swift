@@ -69,7 +69,7 @@ struct RedemptionPage: Sendable {
             ],
             // The proof is as of the node's last block. Without one the page is revalidated each
             // time, since its energy may be frozen later.
-            lifetime: proof.isEmpty ? .numbered : .live)
+            lifetime: proof.isEmpty ? .numbered : .live, hasProof: !proof.isEmpty)
     }
 
     /// The statement's own proof, for whoever saves the page; nothing where there is none now.

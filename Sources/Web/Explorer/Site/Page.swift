@@ -23,6 +23,8 @@ struct Page: Sendable {
     var isWide = false
     /// How long the page may be kept.
     var lifetime = Lifetime.live
+    /// Whether a saved copy can be verified, and so gets a checksum of its text.
+    var hasProof: Bool = false
 
     /// How long a page's facts hold.
     enum Lifetime: String, Sendable {

@@ -14,8 +14,10 @@ enum PageResponse {
     ) -> Response {
         let document = page.document(
             network: network, site: site, own: site.address(askedAt: request.head.authority))
+        let bytes: [UInt8] =
+            page.hasProof ? SavedStatement.addingChecksum(to: document.bytes) : document.bytes
         var response = make(
-            Tagged(document.bytes), type: "text/html; charset=utf-8",
+            Tagged(bytes), type: "text/html; charset=utf-8",
             lifetime: page.lifetime.rawValue, status: page.status, for: request)
         if page.status == .methodNotAllowed { response.headers[.allow] = methods }
         if page.status == .accepted, let refresh = HTTPField.Name("Refresh") {

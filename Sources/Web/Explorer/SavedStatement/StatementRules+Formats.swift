@@ -1,0 +1,69 @@
+import Foundation
+import Primitives
+
+/// Patterns for every true way to write a value.
+extension StatementRules.Formats {
+    /// Replaces each `{name}`. Values are not searched for further names.
+    static func filled(_ template: String, _ values: [String: String]) -> String {
+        template.replacing(/\{([A-Za-z][A-Za-z0-9]*)\}/.matchingSemantics(.unicodeScalar)) {
+            values[String($0.1)] ?? "(?!)"
+        }
+    }
+
+    /// Pages write a character that nobody can see as `[U+202E]`.
+    static func literal(_ text: String) -> String {
+        PageText.collapsed(text).unicodeScalars.map { scalar in
+            guard scalar.isASCII else {
+                return "(?:\(scalar)|\\[U\\+\(String(format: "%04X", scalar.value))\\])"
+            }
+            return String(format: "\\x%02X", scalar.value)
+        }.joined()
+    }
+
+    func number(_ value: UInt64) -> String {
+        guard value >= 1_000 else { return String(value) }
+        return number(value / 1_000) + groupMark + String(String(1_000 + value % 1_000).dropFirst())
+    }
+
+    func thousandths(_ value: UInt64) -> String {
+        let fraction: Substring? = value.thousandth.split(separator: ".").dropFirst().first
+        return number(value / 1_000) + (fraction.map { Self.literal(decimalMark) + $0 } ?? "")
+    }
+
+    func country(_ code: String) -> String {
+        "(?:the )?(?:\((countries[code] ?? [code]).map(Self.literal).joined(separator: "|")))"
+    }
+
+    func moment(_ time: Timestamp) -> String {
+        let text: [Character] = Array(time.description)
+        let (date, clock) = (String(text.prefix(10)), String(text.dropFirst(11).prefix(5)))
+        let seconds: String = .init(text.dropFirst(16).prefix(3))
+        let day: String = Self.filled(shortDay, names(of: CivilDay(time), "2"))
+        return "(?:\(date)|\(day),) \(clock)(?:\(seconds))\(seconds == ":00" ? "?" : "")(?: UTC)?"
+    }
+
+    /// - Parameter first: nil if the first day is not known.
+    func period(_ first: CivilDay?, _ last: CivilDay) -> String {
+        let inYear: Bool = first.map { $0.year == last.year } ?? true
+        let inMonth: Bool = inYear && first.map { $0.month == last.month } ?? true
+        let areMonths: Bool =
+            first?.day ?? 1 == 1 && last.day == CivilDay.days(inMonth: last.month, of: last.year)
+        let areYears: Bool = areMonths && first?.month ?? 1 == 1 && last.month == 12
+        let forms: KeyValuePairs<String, Bool> = [
+            "any": true, "inYear": inYear, "inMonth": inMonth, "day": first == last,
+            "month": inMonth && areMonths, "year": inYear && areYears, "years": areYears,
+        ]
+        let unknown: [String: String] = ["d1": "[0-9]{1,2}", "m1": "[^0-9 ]+", "y1": "[0-9]{4}"]
+        let values: [String: String] = names(of: last, "2")
+            .merging(first.map { names(of: $0, "1") } ?? unknown) { own, _ in own }
+        let templates: [String] = forms.filter(\.value).compactMap { periods[$0.key] }
+        return Self.filled(templates.joined(separator: "|"), values)
+    }
+
+    private func names(of day: CivilDay, _ suffix: String) -> [String: String] {
+        [
+            "d" + suffix: String(day.day), "m" + suffix: months[day.month - 1],
+            "y" + suffix: String(day.year),
+        ]
+    }
+}

@@ -1,0 +1,54 @@
+import CPageFiles
+import Foundation
+
+/// The markup and the sentences that a saved statement may have, as regular expressions.
+///
+/// All three verifiers read `statement-rules.json`. It covers every release's statements, so
+/// wordings are only ever added. The manual's page "Proof format" explains its members.
+struct StatementRules: Decodable, Sendable {
+    struct Place: Decodable, Sendable {
+        let path: String
+        let kinds: [String]
+    }
+
+    /// The sentences of some releases, which their pages' scripts identify.
+    struct Wording: Decodable, Sendable {
+        let language: String
+        let scripts: [String]
+        let lines: [String: [String]]
+    }
+
+    /// The numbers, dates and names of one language.
+    struct Formats: Decodable, Sendable {
+        let groupMark: String
+        let decimalMark: String
+        let separator: String
+        let months: [String]
+        let periods: [String: String]
+        let shortDay: String
+        let claimPurposes: [String: String]
+        /// The label and the explanation of each grade.
+        let grades: [String: [String]]
+        let countries: [String: [String]]
+    }
+
+    let tokens: [String]
+    let markup: [String]
+    let inline: [String]
+    let cells: [String]
+    let sheet: String
+    let places: [Place]
+    let required: [String]
+    let lines: [String: [String]]
+    let wordings: [Wording]
+    let languages: [String: Formats]
+
+    static let bytes: [UInt8] = Array(String(cString: drec_statement_rules()).utf8)
+
+    static let all: StatementRules = {
+        guard let rules = try? JSONDecoder().decode(StatementRules.self, from: Data(bytes)) else {
+            preconditionFailure("the embedded rules are valid")
+        }
+        return rules
+    }()
+}

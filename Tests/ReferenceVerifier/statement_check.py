@@ -1,0 +1,159 @@
+"""Compares a saved statement with its proof, as "A proof in a page" in Proof-format.md describes it."""
+
+import calendar
+import collections
+import datetime
+import itertools
+import re
+
+from proof_axes import EPOCH, LAST_SECOND
+from proof_pieces import Refused, need
+from proof_verified import span
+from statement_page import RULES, Page, collapsed, fits
+
+ANYTHING = "[^\t]+"
+AMOUNT = re.compile("(?<![0-9A-Za-z#])([0-9]+(?:[ ,.][0-9]+)*) ?([kMG]?)Wh")
+UNITS = {"": 1, "k": 1e3, "M": 1e6, "G": 1e9}
+
+
+def filled(template, values):
+    return re.sub(r"\{([A-Za-z][A-Za-z0-9]*)\}", lambda match: str(values.get(match[1], "(?!)")), template)
+
+
+def literal(text):
+    return "".join(re.escape(one) if one.isascii() else rf"(?:{one}|\[U\+{ord(one):04X}\])" for one in collapsed(text))
+
+
+def time_of(seconds):
+    return EPOCH + datetime.timedelta(seconds=min(max(seconds, 0), LAST_SECOND))
+
+
+class Formats:
+    """Patterns for every true way to write a value in one language."""
+
+    def __init__(self, language):
+        self.rules = RULES["languages"][language]
+
+    def number(self, value):
+        return f"{value:,}".replace(",", self.rules["groupMark"])
+
+    def thousandths(self, value):
+        fraction = f"{value % 1000:03}".rstrip("0")
+        return self.number(value // 1000) + (fraction and literal(self.rules["decimalMark"]) + fraction)
+
+    def country(self, code):
+        return f"(?:the )?(?:{'|'.join(map(literal, self.rules['countries'].get(code, [code])))})"
+
+    def names(self, day, suffix):
+        return {f"d{suffix}": day.day, f"m{suffix}": self.rules["months"][day.month - 1], f"y{suffix}": day.year}
+
+    def moment(self, seconds):
+        time = time_of(seconds)
+        day = filled(self.rules["shortDay"], self.names(time, 2))
+        return f"(?:{time:%Y-%m-%d}|{day},) {time:%H:%M}(?::{time:%S}){'' if time.second else '?'}(?: UTC)?"
+
+    def period(self, start, last_second):
+        first, last = None if start is None else time_of(start), time_of(last_second)
+        in_year = not first or first.year == last.year
+        in_month = not first or in_year and first.month == last.month
+        months = (not first or first.day == 1) and last.day == calendar.monthrange(last.year, last.month)[1]
+        years = months and (not first or first.month == 1) and last.month == 12
+        forms = {"any": True, "inYear": in_year, "inMonth": in_month, "day": first and first.date() == last.date(),
+                 "month": in_month and months, "year": in_year and years, "years": years}
+        values = self.names(first, 1) if first else {"d1": "[0-9]{1,2}", "m1": "[^0-9 ]+", "y1": "[0-9]{4}"}
+        return filled("|".join(self.rules["periods"][form] for form in forms if forms[form]),
+                      values | self.names(last, 2))
+
+
+def reading_values(proof, summary, formats):
+    is_changed = summary["standing"] in ("withdrawn", "frozen", "doubted") or summary["refills"] or proof.withdrawn
+    if is_changed or not proof.placed:
+        return {"generated": ANYTHING, "device": "D[0-9]+"}
+    start = min(read["window"][0] if read["kind"] != 3 and read["window"][0] else read["start"]
+                for read in proof.placed)
+    end = max(read["window"][1] for read in proof.placed)
+    starts = [start, start + 14 * 3600] + ([] if start % 86400 else [None])
+    return {"generated": "|".join(itertools.starmap(formats.period,
+                                                    itertools.product(starts, [end - 1, end - 13 * 3600]))),
+            "device": "|".join({f"D{read['device']}" for read in proof.placed})}
+
+
+def project_values(proof, summary, formats):
+    separator, known = formats.rules["separator"], {one["id"]: one for one in summary["projects"]}
+    later = f"(?:{separator}[0-9]{{4}})*" if any(one["attested"] for one in known.values()) else ""
+    values = {"years": separator.join(f"{year}{later}" for year in sorted({one[1] for one in proof.ranges})),
+              "origins": "[^0-9\t]+", "grade": ANYTHING}
+    if all(f"P{one[0]}" in known for one in proof.ranges):
+        values["origins"] = separator.join(map(formats.country, sorted({one["country"] for one in known.values()})))
+        amounts = collections.Counter()
+        for project, _, first, last in proof.ranges:
+            amounts[known[f"P{project}"]["grade"]] += last - first + 1
+        values["grade"] = "; ".join(
+            explanation if len(amounts) == 1 else f"{label} ?: {formats.number(amounts[grade])} kWh"
+            for grade, (label, explanation) in reversed(formats.rules["grades"].items()) if amounts[grade])
+    return values
+
+
+def values_of(proof, total, formats):
+    entry, summary = proof.by_index[proof.redemption], proof.summary()
+    redeem = entry["body"]["redeem"]
+    purpose = literal(redeem["purpose"])
+    if kind := re.fullmatch("(Contribution|Electricity consumption) claim:[0-9a-f]{64}", redeem["purpose"]):
+        purpose += "|" + formats.rules["claimPurposes"][kind[1]]
+    values = {
+        "entry": proof.redemption, "account": f"A{entry['body']['account']}", "purpose": purpose,
+        "beneficiary": literal(redeem["beneficiary"]), "location": formats.country(redeem["location"]),
+        "period": formats.period(redeem["period_start"], redeem["period_end"] - 1),
+        "start": formats.moment(redeem["period_start"]), "end": formats.moment(redeem["period_end"]),
+        "redeemed": formats.moment(entry["receipt"]["time"]) if proof.has_history else ANYTHING,
+        "kWh": formats.number(total), "MWh": formats.thousandths(total), "network": literal(proof.name),
+        "genesis": proof.network.hex(), **reading_values(proof, summary, formats),
+        **project_values(proof, summary, formats)}
+    return {name: f"(?:{value})" for name, value in values.items()}
+
+
+def exceeds(total, path, text, redeem, formats):
+    text += " Wh" if path.endswith("/details/div.scroll/table/tbody/tr") else ""
+    for words in filter(AMOUNT.search, map(collapsed, (redeem["purpose"], redeem["beneficiary"]))):
+        text = text.replace(words, "")
+    return any(float(".".join(re.sub("[^0-9]", "", part) for part in amount.split(formats.rules["decimalMark"])[:2]))
+               * UNITS[unit] > total * 1000 + 0.5 for amount, unit in AMOUNT.findall(text))
+
+
+def compare(page, proof):
+    need(proof.kind == "redemption", "its proof is not that of a redemption")
+    for markup in page.markup:
+        need(fits(RULES["markup"], markup), f"it has the markup {markup}")
+    wording = next((one for one in RULES["wordings"] if one["language"] == page.language
+                    and len(page.scripts) == 1 and page.scripts[0] in one["scripts"]), None)
+    need(wording, "its scripts or its language are not those of a known statement")
+    formats, lines = Formats(page.language), RULES["lines"] | wording["lines"]
+    total = sum(last - first + 1 for *_, first, last in proof.ranges)
+    values, redeem = values_of(proof, total, formats), proof.by_index[proof.redemption]["body"]["redeem"]
+    patterns = {kind: [filled(one, values) for one in lines[kind]] for kind in lines} | {"row": [".*"], "csv": [".*"]}
+    found = collections.defaultdict(list)
+    for path, text in page.lines:
+        kinds = next((place["kinds"] for place in RULES["places"] if fits([filled(place["path"], RULES)], path)), [])
+        kind = next((one for one in kinds if one in patterns and fits(patterns[one], text)), None)
+        need(kind and (kind == "reading" or proof.frozen or not exceeds(total, path, text, redeem, formats)),
+             f"it shows {text}")
+        found[kind].append(text)
+    for kind in RULES["required"]:
+        need(len(found[kind]) == 1, f"it does not show its {kind} exactly once")
+    for kind in "row", "csv":
+        need(len(found[kind]) == len(proof.ranges), "it does not list each range of D-RECs exactly once")
+        for text, one in zip(found[kind], proof.ranges):
+            count = one[3] - one[2] + 1
+            row = {"range": literal(span("DREC", *one)), "count": formats.number(count), "digits": count,
+                   "vintage": one[1]}
+            need(fits([filled(template, row) for template in lines[kind]], text), f"it shows {text}")
+    need(page.stated_checksum in (None, page.checksum), "its text was changed after the node wrote it")
+
+
+def difference(raw, proof):
+    """The first thing in a page that its proof does not support, or None."""
+    try:
+        compare(Page(raw), proof)
+    except Refused as refused:
+        return str(refused)
+    return None
