@@ -55,7 +55,7 @@ class BeforeTheVoteTests(StoredNetwork):
             with self.subTest(work[:2]):
                 self.refused(*work, code=FAILED, says=VOTE)
         # A quorum may need a member back, so the ledger gets to decide this one.
-        self.refused("account", "approve", "A3", *self.initiative, code=REFUSED, says="(refusal ")
+        self.refused("account", "approve", "A3", *self.initiative, code=REFUSED, says="refusal 214")
         self.drec("node", "status", says=VOTE)
         for query in (("device", "list"), ("lot", "list"), ("pending", "list"), ("recall", "list"), ("doubles",),
                       ("provenance", drecs, "--proof", self.path("old.json")),

@@ -99,18 +99,23 @@ class DevicePaperTests(PortalNetwork):
             self.assertEqual(status, 200)
             return [address for address in addresses if address in page]
 
-        declined = self.send_papers(owner, device, reviewer)
+        outdated = self.send_papers(owner, device, reviewer)
+        self.assertEqual(visible(outdated), [ADDRESS])
         change_address()
-        self.assertEqual(visible(declined), [ADDRESS])
+        declined = self.send_papers(owner, device, reviewer)
+        self.assertEqual((visible(outdated), visible(declined)), ([], [addresses[1]]))
         self.drec("review", "reject", declined, "--note", "Unreadable", *auditor)
         self.assertEqual(visible(declined), [])
-        ignored, approved = (self.send_papers(owner, device, reviewer) for _ in range(2))
-        self.assertEqual(visible(ignored), [addresses[1]])
+        ignored, revoked = (self.send_papers(owner, device, reviewer) for _ in range(2))
+        self.drec("review", "approve", revoked, *auditor)
+        self.assertEqual((visible(ignored), visible(revoked)), ([], [addresses[1]]))
+        self.drec("review", "approve", revoked, "--revoke", "yes", *auditor)
+        self.assertEqual((visible(ignored), visible(revoked)), ([], []))
+        approved = self.send_papers(owner, device, reviewer)
         self.drec("review", "approve", approved, *auditor)
+        self.assertEqual(visible(approved), [addresses[1]])
         change_address()
-        self.assertEqual((visible(ignored), visible(approved)), ([], [addresses[1]]))
-        self.drec("review", "approve", approved, "--revoke", "yes", *auditor)
-        self.assertEqual((visible(ignored), visible(approved)), ([], []))
+        self.assertEqual(visible(approved), [])
 
     def test_an_owner_withdraws_one_local_day(self):
         owner = self.register("developer")[1]

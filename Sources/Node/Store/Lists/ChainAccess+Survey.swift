@@ -92,19 +92,12 @@ extension ChainAccess {
     }
 
     /// Zero for a device without a profile of its owner's. Anybody can commit to another's root.
-    ///
-    /// - Parameter entry: revisions that were recorded after it are ignored.
-    package func profileRoots(
-        ofDevices devices: [DeviceID], at time: Timestamp, asOf entry: LogIndex
-    ) throws -> [Digest] {
+    package func profileRoots(ofDevices devices: [DeviceID], at time: Timestamp) throws -> [Digest]
+    {
         try devices.map { id in
-            var found: (effective: UInt64, value: ProtoDeviceValue)? =
-                try device(id, at: time) ?? lastRevision(of: id)
-            while let later = found, later.value.entry > entry.rawValue {
-                found = try device(id, at: Timestamp(later.effective - 1))
-            }
-            guard let revision = found?.value,
-                let root = Digest(bytes: revision.details.profileRoot),
+            let revision: ProtoDeviceValue? = try (device(id, at: time) ?? lastRevision(of: id))?
+                .value
+            guard let revision, let root = Digest(bytes: revision.details.profileRoot),
                 try owner(ofProfile: root) == AccountID(revision.owner)
             else { return .zero }
             return root

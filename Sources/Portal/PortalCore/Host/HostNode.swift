@@ -26,10 +26,8 @@ package struct HostNode: Sendable {
     package let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
     package let devicesWithProfiles: @Sendable (Set<Digest>) async throws -> [Device]
     package let ownedDevices: @Sendable (AccountID) async throws -> DeviceRanges
-    /// The private fields of each device, without changes after an entry. The caller must check who
-    /// may see them.
-    package let deviceProfiles:
-        @Sendable ([DeviceID], Timestamp, LogIndex) async throws -> [[String: String]]
+    /// The private fields of each device. The caller must check who may see them.
+    package let deviceProfiles: @Sendable ([DeviceID], Timestamp) async throws -> [[String: String]]
     /// A document's contents if this node has a copy. The caller must check who may see them.
     package let heldDocument: @Sendable (LogIndex) async throws -> Document?
     /// An account's purchases and sales before an entry, or only those of one buyer.
@@ -48,7 +46,7 @@ package struct HostNode: Sendable {
         devicesWithProfiles: @escaping @Sendable (Set<Digest>) async throws -> [Device],
         ownedDevices: @escaping @Sendable (AccountID) async throws -> DeviceRanges,
         deviceProfiles:
-            @escaping @Sendable ([DeviceID], Timestamp, LogIndex) async throws -> [[String: String]],
+            @escaping @Sendable ([DeviceID], Timestamp) async throws -> [[String: String]],
         heldDocument: @escaping @Sendable (LogIndex) async throws -> Document?,
         salesList:
             @escaping @Sendable (AccountID, AccountID?, LogIndex?, Int) async throws -> SalesList

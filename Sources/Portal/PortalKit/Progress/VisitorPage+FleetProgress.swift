@@ -146,7 +146,7 @@ extension VisitorPage {
     /// The owners' names for their own devices.
     package func deviceNames(_ devices: [DeviceID]) async throws -> [DeviceID: String] {
         let profiles: [[String: String]] = try await pages.node.deviceProfiles(
-            devices, context.clock.now, LogIndex(.max))
+            devices, context.clock.now)
         return zip(devices, profiles).reduce(into: [:]) { $0[$1.0] = $1.1["externalId"] }
     }
 }

@@ -24,7 +24,7 @@ struct PapersModel {
     var flagged: Set<DeviceID> = []
     var reports: [DeviceID: ScreenReport] = [:]
     var pageNumber: Int = 1
-    /// The private fields of the shown devices as they were sent, for their owner and reviewer.
+    /// The private fields of the shown devices, for their owner and its chosen reviewer.
     var profiles: [DeviceID: [String: String]] = [:]
     /// The first days of waiting energy that the usual first day would leave out.
     var earlyDays: [Timestamp] = []
@@ -139,7 +139,7 @@ struct PapersModel {
         }
         let numbers: [DeviceID] = visible.map(\.id)
         let fields: [[String: String]] = try await page.pages.node.deviceProfiles(
-            numbers, page.context.clock.now, papers.entry)
+            numbers, page.context.clock.now)
         profiles = Dictionary(uniqueKeysWithValues: zip(numbers, fields))
     }
 

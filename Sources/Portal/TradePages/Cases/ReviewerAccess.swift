@@ -11,7 +11,8 @@ struct ReviewerAccess {
     let declined: DeviceRanges
 
     func includes(_ device: V1.Device) -> Bool {
-        guard device.status == .active else { return false }
+        // The data of a device that changed later were never sent, and may be its next customer's.
+        guard device.status == .active, device.entry < papers.entry else { return false }
         if let review = device.review {
             if review.document == papers.number { return review.reviewer == reviewer }
             // An approval on other papers has made these unnecessary.

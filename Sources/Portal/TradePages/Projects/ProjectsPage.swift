@@ -73,8 +73,7 @@ struct ProjectsPage: VisitorPage {
     {
         var drafts: ProjectDrafts = ProjectDrafts()
         try await forEachAhead(devices.batched(upTo: Self.profilesPerRead), atMost: 2) {
-            try await pages.node.deviceProfiles($0, context.clock.now, LogIndex(.max)).map(
-                ProjectProfile.init)
+            try await pages.node.deviceProfiles($0, context.clock.now).map(ProjectProfile.init)
         } take: { batch, profiles in
             for (device, profile) in zip(batch, profiles) { drafts.add(device, profile) }
         }

@@ -92,9 +92,9 @@ extension HostNode {
                 try await store.read { try $0.devices(withProfiles: roots) }
             },
             ownedDevices: { owner in try await store.read { try $0.devices(ownedBy: owner) } },
-            deviceProfiles: { devices, time, entry in
+            deviceProfiles: { devices, time in
                 let roots: [Digest] = try await store.read {
-                    try $0.profileRoots(ofDevices: devices, at: time, asOf: entry)
+                    try $0.profileRoots(ofDevices: devices, at: time)
                 }
                 return try await profiles.values(of: roots).map { $0 ?? [:] }
             },
