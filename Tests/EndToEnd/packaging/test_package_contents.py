@@ -46,6 +46,15 @@ class TestContents:
                      "doc/drec/manual/Install.md", "doc/drec/licences/GRDB.swift/LICENSE"):
             assert (tree / "usr/share" / path).stat().st_size > 500, path
 
+    def test_an_upgrade_starts_no_stopped_node_and_removal_stops_both(self, package):
+        def requests(script):
+            text = output("dpkg-deb", "--info", package, script).replace("'", "")
+            return {(action, unit) for action, units in re.findall(r"deb-systemd-invoke (\S+) (.*)", text)
+                    for unit in re.findall(r"(\S+)\.service", units)}
+
+        assert requests("postinst") == {("try-restart", "drec-node"), ("try-restart", "drec-observer")}
+        assert requests("prerm") == {("stop", "drec-node"), ("stop", "drec-observer")}
+
     def test_the_bill_has_the_hash_of_the_installed_program(self, tree):
         bill = json.loads((tree / "usr/share/doc/drec/drec.cdx.json").read_text())
         listed, = bill["metadata"]["component"]["hashes"]
