@@ -80,7 +80,7 @@ class InstalledMachine:
         names = f"-subj /CN={PORTAL_HOST} -addext subjectAltName=DNS:{PORTAL_HOST}"
         processes.run(["openssl", *request.split(), *names.split()], cwd=self.certificate.parent, check=True)
         page = pathlib.Path(ROOT, "Sources/Manual/Configure.md").read_text()
-        site = textwrap.dedent(re.search(r"    server \{\n.*?\n\n", page, re.S)[0])
+        site = textwrap.dedent(re.search(r"    log_format .*?\n\n", page, re.S)[0])
         site = site.replace("listen 443", f"listen 127.0.0.1:{self.proxy_port}").replace(":8082", f":{portal_port}")
         # Debian's own site would listen on port 80 of every address.
         (self.root.path / "etc/nginx/sites-enabled/default").unlink()
