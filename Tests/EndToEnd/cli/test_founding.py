@@ -113,6 +113,27 @@ class FoundingTests(unittest.TestCase):
                       code=REFUSED, says=place)
             self.drec("genesis", "verify", "changed.json", "--hash", told["hash"], code=REFUSED)
 
+    def test_every_command_founds_a_production_network_unless_it_is_told_otherwise(self):
+        self.join("first", "--initiative")
+        self.write("kenya.csv", "country,kwh_per_kwp,source\nKEN,1234,own\n")
+        keys = [f"--{name}-key=first/keys/{name}.key" for name in ("vote", "tls", "log")]
+        commands = {
+            "network": (["network", "new"], [], "/genesis.json"),
+            "composed": (["genesis", "compose"], ["first/join.json"], ""),
+            "single": (["genesis", "new"], ["--name=solar", "--initiative-key=first/keys/account.key", *keys], "")}
+        for name, (command, options, file) in commands.items():
+            self.drec(*command, name, *options, "--trial", "--production", code=USAGE, says="--trial")
+            self.drec(*command, name, *options, "--yields=kenya.csv")
+            document = json.loads(self.read(name + file))
+            parameters = document["parameters"]
+            self.assertEqual((parameters["approvalsFrom"], parameters["minimumDelaySeconds"]),
+                             (document["founded"], 7 * 86_400), name)
+            self.assertIn("takeoverKey", document["initiative"], name)
+            yields = {one["country"]: one["kwhPerKwp"] for one in document["yields"]}
+            self.assertEqual((yields["KEN"], len(yields)), (1234, 209), name)
+            self.drec(*command, "trial-" + name, *options, "--trial")
+            self.drec("genesis", "verify", "trial-" + name + file, says="unsafe: energy needs no approval")
+
     def test_requests_that_are_wrong_found_nothing(self):
         self.join("first", "--initiative")
         self.join("south")

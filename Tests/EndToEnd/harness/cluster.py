@@ -11,8 +11,8 @@ import urllib.error
 import urllib.request
 
 from harness import processes
-from harness.notifications import await_notifications
 from harness.founding import founding_options
+from harness.notifications import await_notifications
 from harness.processes import PATIENCE, free_ports, poll
 from harness.settings import DREC
 

@@ -11,10 +11,10 @@ import urllib.request
 
 from harness import processes
 from harness.cluster import bare_environment
+from harness.founding import purpose_options
 from harness.kill_steps import build_library
 from harness.notifications import await_notifications
 from harness.portal_client import Client
-from harness.founding import purpose_options
 from harness.processes import PATIENCE, poll
 from harness.settings import DREC, ROOT
 

@@ -67,7 +67,9 @@ class StatusTests(unittest.TestCase):
             unsafe = [line for line in lines if line.startswith("unsafe")]
             self.assertIn("yield import", unsafe[0])
             self.assertIn("one key governs", unsafe[1])
-            self.assertLessEqual(len(lines) - len(unsafe), 6)
+            [trial] = [line for line in lines if line.startswith("network")]
+            self.assertIn("a trial", trial)
+            self.assertLessEqual(len(lines) - len(unsafe) - 1, 6)
             self.assertRegex(lines[1], r"^last block +\d+, \d+ \w+ old; 0 transactions pending$")
             self.assertIn("of 4 connected, 3 needed", lines[2])
             self.assertIn(part, lines[3])
@@ -76,6 +78,11 @@ class StatusTests(unittest.TestCase):
             self.assertIn("stateRoot: ", whole)
             found = json.loads(self.network.drec("node", "status", "--json", node=node).stdout)
             self.assertEqual(found["operation"]["troubles"], [])
+            self.assertEqual((found["trial"], len(found["unsafe"])), (True, len(unsafe)))
+            for where in (), (self.network.directory,):
+                told = self.network.drec("network", "status", *where, "--json", node=node, code=None)
+                other = json.loads(told.stdout)
+                self.assertEqual((other["trial"], other["unsafe"]), (True, found["unsafe"]))
 
     # Fields of a key's value: when it was added, and when it was removed.
     ADDED, REMOVED = b"\x18\x01", b"\x20\x01"

@@ -95,7 +95,7 @@ def check_widths(urls, cookies):
 def test_three_members_replace_a_stolen_initiative():
     members = Consortium()
     drec, observer = members.drec, members.observer
-    assert "unsafe" not in drec("node", "status").stdout
+    assert not re.search("unsafe|trial", drec("node", "status").stdout)
     drec("account", "register", "--kind", "developer", "--name", "Village Solar", "--country", "KEN",
          "--new-key", f"{members.keys}/solar.key", *members.member(2))
     # The first device starts the notice.

@@ -106,6 +106,8 @@ class MemberTests(unittest.TestCase):
         self.assertEqual(
             self.status("observer")["authorities"], [f"member-{number}" for number in range(COUNT)])
         self.assertEqual(self.register(0), "A5")
+        with open(self.path("found", "genesis.json"), encoding="utf-8") as file:
+            self.assertEqual(json.load(file)["parameters"]["sharedControl"], 1)
         hash = self.status("observer")["network"]["hash"]
         for process in self.processes.values():
             process.send_signal(signal.SIGTERM)

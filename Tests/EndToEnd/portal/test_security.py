@@ -1,10 +1,11 @@
 """The portal's headers, cookies, logins and log, as the manual's pages on security describe them."""
 
+import socket
 import time
 
 from harness.login_codes import code
 from harness.portal_client import PASSWORD, Client
-from harness.processes import poll
+from harness.processes import PATIENCE, free_port, poll
 from test_guards import GuardCase
 
 
@@ -13,6 +14,8 @@ class SecurityTests(GuardCase):
     def setUpClass(cls):
         super().setUpClass()
         cls.network.kill()
+        cls.metrics_port = free_port()
+        cls.network.variables = {"DREC_NODE_METRICS_PORT": str(cls.metrics_port)}
         # With an operator's default level of logging.
         cls.network.start("node", "run", "--config", cls.config)
 
@@ -35,6 +38,27 @@ class SecurityTests(GuardCase):
                     for directive in "default-src", "base-uri", "frame-ancestors":
                         self.assertIn(f"{directive} 'none'", policy)
                     self.assertEqual(client.headers["X-Content-Type-Options"], "nosniff")
+
+    def test_no_request_that_a_proxy_forwards_gets_the_metrics(self):
+        def has_metrics(port, request):
+            with socket.create_connection(("127.0.0.1", port), PATIENCE) as connection:
+                connection.sendall(f"{request}\r\nConnection: close\r\n\r\n".encode())
+                return b"drec_ready" in connection.makefile("rb").read()
+
+        ports = self.network.public, self.network.member, self.port, self.metrics_port
+        for path in "/metrics", "/metrics/":
+            direct = f"GET {path} HTTP/1.1\r\nHost: 127.0.0.1"
+            self.assertEqual([has_metrics(port, direct) for port in ports], [True, True, False, True])
+            for request in (direct.replace("HTTP/1.1", "HTTP/1.0"), direct.replace("127.0.0.1", "drec.example"),
+                            direct + "\r\nX-Forwarded-For: 192.0.2.1"):
+                self.assertEqual([has_metrics(port, request) for port in ports], [False, False, False, True], request)
+        self.assertEqual(Client(self.metrics_port).ask("GET", "/v1/status")[0], 404)
+
+    def test_pages_say_that_the_network_is_a_trial(self):
+        user = self.member("tom", self.developer)
+        for client, path in ((user, "/my"), (user, "/my/devices"), (Client(self.port), "/my/login"), (user, "/"),
+                             (user, "/manual"), (Client(self.network.public), "/no-such-page")):
+            self.assertEqual(client.ask("GET", path)[2].count("This is a trial network"), 1, path)
 
     def test_a_new_login_ends_the_browsers_previous_session(self):
         ann, copy = self.member("ann", self.developer), Client(self.port)

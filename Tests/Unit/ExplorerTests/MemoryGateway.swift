@@ -156,7 +156,7 @@ struct MemoryGateway: ListedGateway {
         []
     }
     func parameters(before: Timestamp?, limit: Int) async throws -> [ParametersRecord] {
-        Array(parameterRecords.prefix(limit))
+        Array(parameterRecords.filter { $0.effective < before ?? Timestamp(.max) }.prefix(limit))
     }
     func yields(
         of country: CountryCode?, after: YieldRecord.Position?, limit: Int
