@@ -243,7 +243,7 @@ class ClaimHoldingsTests(ClaimNetwork):
         series = self.school()
         self.redeem_by_hand(f"{series}-1", "--beneficiary", "Another Ltd")
         self.redeem_by_hand(f"{series}-2..3", "--location", "DEU")
-        self.redeem_by_hand(f"{series}-4..7", period=("--year", "2019"))
+        self.redeem_by_hand(f"{series}-4..7", "--vintage", "2026", period=("--year", "2019"))
         self.assertHas(self.claim(nairobi(5000)), eligible=5000, unbound=0, contribution=2000)
 
     def redeem_until_killed(self, *victims):

@@ -318,7 +318,11 @@ class UseTests(RunningNetwork):
                          ("2025-01-01T00:00:00Z", "2026-01-01T00:00:00Z"))
         told = self.json("redeem", "5kWh", "--from", "2025-01-01", "--through", "2025-12-31", *claim)
         statement = self.json("redemption", "show", f"#{told['entry']}")
-        self.assertEqual(statement["periodEnd"], "2026-01-01T00:00:00Z")
+        self.assertEqual((statement["periodEnd"], statement["ranges"]),
+                         ("2026-01-01T00:00:00Z", ["DREC101-2025-61..65"]))
+        old = ("redeem", "DREC101-2024-1..2", "--year", "2025", *claim)
+        self.drec(*old, code=REFUSED, says="name its vintage")
+        self.drec(*old, "--vintage", "2024", says="2 kWh redeemed")
         self.drec("redeem", "5kWh", "--from", "2025-01-01", *claim, code=USAGE, says="--year 2025")
         self.asked([*claim, "--from", "2025-01-01", "--until", "2025-12-31"])
 

@@ -81,6 +81,28 @@ def add_faults(site):
     site.drec("account", "suspend", producer[3], "--reason", "falseData", *initiative)
 
 
+def add_banned_approval(site):
+    """A reviewer approves two producers' plants and is banned. Another reviewer approves the second plant again."""
+    initiative = ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"]
+    banned, honest = (register(site, "auditor", name) for name in ("Banned", "Honest"))
+    file = pathlib.Path(site.folder, "approved.csv")
+    file.write_text("device,start,end,wh\nplant,2025-05-01,2025-05-02,9000\n")
+    producers = []
+    for device, latitude, reviewers in ("D6", "23.1", [banned]), ("D7", "24.1", [banned, honest]):
+        producer = register(site, "developer", f"Owner of {device}")
+        site.drec("device", "register", "--external-id", "plant", "--capacity-kw", "20", "--country", "IND",
+                  "--commissioned", "2021-03-01", "--latitude", latitude, "--longitude", "79.1", *producer)
+        for reviewer in reviewers:
+            site.drec("document", "send", "--to", reviewer[3], "--subject", "Plant", "--note", "Invoice",
+                      "--devices", device, *producer)
+            site.drec("review", "approve", last_entry(site), "--from", "2025-05-01", *reviewer)
+            if reviewer is banned:
+                site.drec("readings", "submit", file, *producer)
+        producers.append(producer[3])
+    site.drec("attestor", "ban", banned[3], "--yes", *initiative)
+    return producers
+
+
 def check_standings(full, late):
     """A notice about missing history is no excuse for calling faulty energy good."""
     found = set()
@@ -154,6 +176,7 @@ def test_every_route_is_right_or_names_the_missing_history():
     site = PortalCluster(1)
     whole, split = reversed(build(site))
     add_faults(site)
+    approved = add_banned_approval(site)
     late = start_from_snapshot(site)
     processes.poll(late.said, lambda: late.is_ready() and late.get(f"/v1/pages/{split}")[0] == 200
                    and late.get(f"/v1/pages/{whole}")[0] == 200)
@@ -179,6 +202,8 @@ def test_every_route_is_right_or_names_the_missing_history():
             if found:
                 wrong[path] = sorted(found)
     check_standings(site.node, late)
+    assert [late.ask(f"/v1/lots?owner={owner}")["items"][0]["standing"] for owner in approved] == [
+        "doubted", "available"]
     check_pages(site, late)
     correction = pathlib.Path(site.folder, "correction.csv")
     correction.write_text("device,start,end,wh\nmill,2024-01-18,2024-01-19,7000\n")

@@ -174,6 +174,7 @@ class BadNewsTests(TodaysStanding):
         self.drec("device", "reinstate", self.ghost, *self.initiative)
         recall = self.open_recall()
         self.assertEqual(self.today(self.proof)["standing"], "doubted")
+        self.assert_bad_everywhere("doubted")
         self.drec("recall", "dismiss", recall, "--note", "Unproven", *self.confirmer)
         self.drec("recall", "confirm", recall, "--yes", *self.confirmer)
         self.assert_bad_everywhere("frozen")

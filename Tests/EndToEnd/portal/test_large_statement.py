@@ -29,7 +29,7 @@ class LargeStatementTests(PortalNetwork):
         series = self.json("lot", "list", "--limit", "1")["items"][0]["range"].rsplit("-", 1)[0]
         names = [f"{series}-{serial}" for serial in range(1, 41, 2)] + [f"{series}-41..{len(rows)}"]
         result = self.drec("redeem", *names, "--beneficiary", "Acme", "--location", "DEU", "--purpose", "Report",
-                           "--year", "2022", *self.developer)
+                           "--year", "2022", "--vintage", "2023", *self.developer)
         self.assertIn("outside the market and period of its use", result.stderr)
         entry = self.json("redemption", "list")["items"][0]["entry"]
         page = words(self.member("reader", self.buyer).ask("GET", f"/redemptions/{entry}")[2])

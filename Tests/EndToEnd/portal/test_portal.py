@@ -157,7 +157,9 @@ class PortalGuardTests(PortalNetwork):
         widest = " ".join([f"DREC102-2023-1..{2**64 // 1_000}"] * 1_001)
         self.assertEqual(buyer.ask("POST", "/my/certificates/sign", {
             **values, "number": "ab" * 16, "drecs": widest})[0], 422)
-        self.assertIn("period of its use", ask(period="2022")[2])
+        for named in {}, {"drecs": "DREC102-2023-5..8"}:
+            self.assertEqual(ask(period="2022", **named)[0], 422)
+            self.assertIn("period of its use", ask(period="2022", year="2023", **named)[2])
         for account, says in (("A99", "There is no account A99"), ("a3", "your own account")):
             self.assertIn(says, ask(deed="transfer", to=account)[2])
 

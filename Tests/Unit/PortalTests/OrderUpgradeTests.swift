@@ -26,6 +26,35 @@ import Testing
         #expect(try migrated("") == "")
     }
 
+    @Test func `orders that redeemed any year take their own, and their owner is told once`() throws
+    {
+        let queue = try DatabaseQueue()
+        try PortalSchema.migrator.migrate(queue, upTo: "23: results of orders as JSON")
+        let orders = [
+            (2, #"{"deed":"use"}"#), (2, #"{"deed":"use"}"#),
+            (3, #"{"deed":"use","anyYear":"no"}"#), (4, #"{"deed":"transfer"}"#),
+        ]
+        try queue.write { db in
+            for (id, order) in orders.enumerated() {
+                try db.execute(
+                    sql:
+                        "INSERT INTO standing_order VALUES (?, ?, randomblob(32), x'', ?, '', 0, '')",
+                    arguments: [id, order.0, order.1])
+            }
+        }
+        try PortalSchema.migrator.migrate(queue)
+        let (told, years) = try queue.read { db in
+            (
+                try String.fetchAll(db, sql: "SELECT kind || account FROM notice"),
+                try String?.fetchAll(
+                    db,
+                    sql: "SELECT json_extract(terms, '$.anyYear') FROM standing_order ORDER BY id")
+            )
+        }
+        #expect(told == ["\(NoticeKind.orderChanged.rawValue)2"])
+        #expect(years == ["no", "no", "no", nil])
+    }
+
     private func migrated(_ note: String) throws -> String {
         let queue = try DatabaseQueue()
         try PortalSchema.migrator.migrate(queue, upTo: "8: attestors' own readings")

@@ -81,7 +81,7 @@ extension World {
             let use = "--beneficiary Acme --location USA --purpose Works --yes"
             let period = "--from \(year)-02-01 --through \(year)-02-28"
             let span = Span(spare.series, spare.units.suffix(3))
-            try run("redeem \(span) \(use) \(period)", as: owner)
+            try run("redeem \(span) --vintage \(span.vintage) \(use) \(period)", as: owner)
         }
         var steps = [
             (directory: owner, options: "--year \(year)"),

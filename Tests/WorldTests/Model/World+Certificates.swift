@@ -52,7 +52,7 @@ extension World {
         let shares = seen.shares(in: span)
         let hasSerials = claims.contains { $0.serial != nil && $0.span.overlaps(span) }
         let use = "--beneficiary Acme --location USA --purpose Report --year \(Plant.year + 1)"
-        return try run("redeem \(span) \(use) --yes", as: owner) {
+        return try run("redeem \(span) --vintage \(span.vintage) \(use) --yes", as: owner) {
             require(
                 shares.values.reduce(0, +) == span.wattHours.count, .outside,
                 "energy without valid readings was redeemed", "\(span)")

@@ -233,7 +233,8 @@ extension World {
         let use = "--beneficiary Acme --location USA --purpose Report --year \(Plant.year + 1)"
         let attempts =
             [
-                "transfer \(span) --to \(sale.buyer)", "redeem \(span) \(use) --yes",
+                "transfer \(span) --to \(sale.buyer)",
+                "redeem \(span) --vintage \(span.vintage) \(use) --yes",
                 "write-off \(span) --reason correction --yes",
                 "readings withdraw \(reading.entry) --rows \(reading.row) --yes",
             ]

@@ -139,6 +139,26 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a token redeems energy of another year only if it names that year`() async throws {
+        try await TestMember.run { member in
+            try await member.generate(40)
+            try await member.run(at: member.ago(-80).noon)
+            try await member.generate(10)
+            let token = try await member.token(.owner)
+            var body: [String: Any] = [
+                "kilowattHours": 11, "beneficiary": "Acme", "location": "KEN", "purpose": "Shop",
+                "period": "2028",
+            ]
+            try await token.act("A2/redemptions", body, status: 422)
+            body["kilowattHours"] = 10
+            try await token.act("A2/redemptions", body)
+            body["vintage"] = 2027
+            try await token.act("A2/redemptions", body)
+            let used = try await member.items("/v1/redemptions").map { $0["ranges"] as? [String] }
+            #expect(used == [["DREC101-2027-1..10"], ["DREC101-2028-1..10"]])
+        }
+    }
+
     @Test func `a token redeems energy of the country of consumption first`() async throws {
         try await TestMember.run { member in
             try await member.generate(40)

@@ -6,13 +6,23 @@ import Testing
 
 extension TestMember {
     fileprivate static let use =
-        "--beneficiary Shop --location KEN --purpose Report --year 2026 --yes"
+        "--beneficiary Shop --location KEN --purpose Report --year 2027 --yes"
 
-    /// Runs a command as A7, the auditor that `openRecall()` registers.
+    /// Runs a command as A7, the auditor that `openRecall()` registers, or as a later one.
     @discardableResult
-    fileprivate func asSecondAuditor(_ line: String) async throws -> String {
+    fileprivate func asSecondAuditor(_ line: String, id: String = "A7") async throws -> String {
         let first = words(line, as: .auditor, port: running.port)
-        return try await clock.run(first.map { $0.replacing(/A6(\.key)?$/) { "A7\($0.1 ?? "")" } })
+        return try await clock.run(first.map { $0.replacing(/A6(\.key)?$/) { id + ($0.1 ?? "") } })
+    }
+
+    /// A recall's status follows the time of the latest block.
+    fileprivate func pass(days: Int) async throws {
+        try await run(at: ago(-days).noon)
+        try await addDevice("shed", of: .neighbour, kilowatts: 5)
+    }
+
+    fileprivate func latestRecall() async throws -> Int {
+        try #require(try await numbers("entry", in: "/v1/recalls").max())
     }
 
     /// The roof gives 40 kWh on each of four days. The buyer gets the first 60 kWh and redeems 10,
@@ -20,7 +30,9 @@ extension TestMember {
     ///
     /// - Parameter option: another end of the recall's period; empty for none.
     /// - Returns: the recall's number.
-    fileprivate func openRecall(until option: String? = nil) async throws -> Int {
+    fileprivate func openRecall(
+        until option: String? = nil, after prepare: () async throws -> Void = {}
+    ) async throws -> Int {
         try await drec(
             "account register --kind auditor --name second --country KEN --new-key @A7.key",
             as: .initiative)
@@ -29,6 +41,7 @@ extension TestMember {
         try await drec("readings submit @readings.csv", as: .owner)
         try await drec("transfer DREC101-2027-1..60 --to A4 --yes", as: .owner)
         try await drec("redeem DREC101-2027-1..10 \(TestMember.use)", as: .buyer)
+        try await prepare()
         try await runUntilIdle()
         for _ in 0..<2 {
             let period = option ?? "--until \(ago(2))"
@@ -63,9 +76,7 @@ extension RoutineTests {
             #expect(try await !buyer.text(path).contains("Invented"))
             #expect(try await member.user(.owner).text(path).contains("Invented"))
 
-            try await member.run(at: member.ago(-31).noon)
-            // A recall's status follows the time of the latest block.
-            try await member.addDevice("shed", of: .neighbour, kilowatts: 5)
+            try await member.pass(days: 31)
             // The roof is paused, so its other days are no replacements.
             #expect(try await !buyer.text(path).contains("Take replacements"))
             try await member.addDevice("barn", of: .owner, kilowatts: 20)
@@ -87,6 +98,57 @@ extension RoutineTests {
         }
     }
 
+    @Test func `an open recall's D-RECs stay put, while the producer's others move`() async throws {
+        try await TestMember.run { member in
+            let recall = try await member.openRecall()
+            try await member.pass(days: 8)
+            #expect(try await member.notices(.certificatesDoubted, of: .buyer) == [60])
+            let uses: [(String, TestAccount)] = [
+                ("transfer DREC101-2027-61..80 --to A5", .owner),
+                ("transfer 81kWh --to A5", .owner),
+                ("redeem DREC101-2027-11 \(TestMember.use)", .buyer),
+                ("redeem 1kWh \(TestMember.use)", .buyer),
+            ]
+            for (line, account) in uses {
+                #expect(try await member.refusal(line, as: account).contains("doubted"), "\(line)")
+            }
+            try await member.drec("transfer 80kWh --to A5", as: .owner)
+            #expect(try await member.doubted(of: .aggregator) == 0)
+            try await member.drec("recall dismiss \(recall)", as: .auditor)
+            try await member.drec("transfer 20kWh --to A5", as: .owner)
+        }
+    }
+
+    @Test(arguments: [true, false])
+    func `a lapsed recall's D-RECs are doubted until it is decided`(byInitiative: Bool) async throws
+    {
+        try await TestMember.run { member in
+            let period = "--until \(member.ago(2))"
+            let lapsed = try await member.openRecall()
+            try await member.asSecondAuditor("recall confirm \(lapsed) --yes")
+            try await member.drec("recall appeal \(lapsed) --note Honest", as: .owner)
+            try await member.pass(days: 61)
+            #expect(try await member.recalls("status") == ["lapsed"])
+            try await member.drec(
+                "account register --kind auditor --name friend --country KEN --new-key @A8.key",
+                as: .initiative)
+            let reopening = "recall open D1 \(period) --note Again"
+            try await member.asSecondAuditor(reopening, id: "A8")
+            try await member.asSecondAuditor("recall dismiss \(member.latestRecall())", id: "A8")
+            #expect(try await member.doubted(of: .buyer) == 60)
+
+            try await member.asSecondAuditor(reopening, id: byInitiative ? "A8" : "A7")
+            let dismissal = try await "recall dismiss \(member.latestRecall())"
+            if byInitiative {
+                try await member.drec(dismissal, as: .initiative)
+            } else {
+                try await member.asSecondAuditor(dismissal)
+            }
+            #expect(try await member.doubted(of: .buyer) == 0)
+            try await member.drec("transfer 100kWh --to A5", as: .owner)
+        }
+    }
+
     @Test func `the initiative dismisses a recall on appeal`() async throws {
         try await TestMember.run { member in
             let recall = try await member.openRecall()
@@ -105,20 +167,22 @@ extension RoutineTests {
 
     @Test func `a confirmation counts paid sales, and reports energy issued since`() async throws {
         try await TestMember.run { member in
-            let recall = try await member.openRecall(until: "")
+            let recall = try await member.openRecall(until: "") {
+                let page = try await member.number(
+                    "project publish --name Roof --devices D1 --price 9 --currency EUR --consent yes",
+                    as: .owner)
+                let sale = try await member.number(
+                    "sale request --project \(page) --billing Acme --quantity 15", as: .buyer)
+                try await member.drec(
+                    "sale accept \(sale) --invoice-number N-1 --address Kisumu --bank KCB",
+                    as: .owner)
+                try await member.drec("sale paid \(sale)", as: .buyer)
+            }
             try await member.run(at: member.ago(-8).noon)
             try member.write(
                 "device,start,end,wh\nroof,\(member.ago(2)),\(member.ago(1)),33000\n",
                 to: "later.csv")
             try await member.drec("readings submit @later.csv", as: .owner)
-            let page = try await member.number(
-                "project publish --name Roof --devices D1 --price 9 --currency EUR --consent yes",
-                as: .owner)
-            let sale = try await member.number(
-                "sale request --project \(page) --billing Acme --quantity 15", as: .buyer)
-            try await member.drec(
-                "sale accept \(sale) --invoice-number N-1 --address Kisumu --bank KCB", as: .owner)
-            try await member.drec("sale paid \(sale)", as: .buyer)
             let told = try await member.asSecondAuditor("recall confirm \(recall) --yes")
             #expect(try await member.recalls("owedKilowattHours") == ["75"])
             // The preview and the result each state both amounts.

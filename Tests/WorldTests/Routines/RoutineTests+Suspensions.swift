@@ -6,14 +6,14 @@ import Testing
 
 extension TestMember {
     /// The kWh of an account's lots that are doubted.
-    fileprivate func doubted(of account: TestAccount) async throws -> Int {
+    func doubted(of account: TestAccount) async throws -> Int {
         try await items("/v1/lots?owner=\(account.id)")
             .flatMap { $0["standingParts"] as? [[String: Any]] ?? [] }
             .filter { $0["standing"] as? String == "doubted" }
             .reduce(0) { $0 + ($1["kilowattHours"] as? Int ?? 0) }
     }
 
-    fileprivate func refusal(_ line: String, as account: TestAccount) async throws -> String {
+    func refusal(_ line: String, as account: TestAccount) async throws -> String {
         let outcome = try await clock.attempt(words(line, as: account, port: running.port))
         #expect(outcome.code == 1, "\(line): \(outcome.text)")
         return outcome.text
