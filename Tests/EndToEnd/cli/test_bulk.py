@@ -79,7 +79,8 @@ class MonthTests(Rooftops):
                 environment={"DREC_MEMBER": member.url},
             )
         self.assertEqual(found, {"attested": self.count})
-        self.assertEqual([path for _, path in member.asked], ["/v1/devices/resolve", "/v1/entries/resolve", self.route])
+        self.assertEqual([path for _, path in member.asked],
+                         ["/v1/names/resolve", "/v1/devices/resolve", "/v1/entries/resolve", self.route])
 
         del energies["roof 1"]
         own = self.month({**energies, "roof 2": 1_099_001, "stranger": 5})

@@ -3,6 +3,7 @@
 import datetime
 import re
 
+from harness.document_author import DocumentAuthor, plain_hash
 from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork, recorded_energy
 
 
@@ -147,13 +148,46 @@ class DeviceTests(RunningNetwork):
         self.drec(*profile, "commit", "D99999", "a=1", *self.developer, code=REFUSED, says="300")
         self.drec(*profile, "show", "D99999", *self.developer, code=REFUSED, says="D99999")
 
+    def test_only_those_who_act_for_the_owner_find_a_device_by_its_name(self):
+        account, owner = self.register("developer", extra=["--delegate", "A2", "--delegate-roles", "metering"],
+                                       sponsor=self.aggregator)
+        device = self.device(owner, "254700000123")
+        self.assertNotIn(plain_hash(account, "254700000123").hex(), self.drec("device", "show", device).stdout)
+        find = ("device", "list", "--owner", account, "--external-id", "254700000123")
+        for keys in owner, self.aggregator:
+            self.assertEqual([item["id"] for item in self.json(*find, *keys[:2])["items"]], [device])
+        self.drec(*find, code=USAGE, says="Add --key")
+        self.drec(*find, *self.buyer[:2], code=REFUSED)
+        self.drec("device", "profile", "erase", device, *owner)
+        self.assertEqual([item["id"] for item in self.json(*find, *owner[:2])["items"]], [device])
+        self.json("account", "delegation", "end", "A2", *owner)
+        self.drec(*find, *self.aggregator[:2], code=REFUSED)
+
+    def test_a_name_with_a_plain_hash_stays_in_use(self):
+        account, owner = self.register("developer")
+        author = DocumentAuthor(self.network.member, owner[1], account)
+        result = author.register_device(b"", name_hash=plain_hash(account, "old"))
+        old = next(event["first"] for event in result["body"]["events"] if event["name"] == "devicesRegistered")
+        self.assertEqual(self.json("device", "list", "--owner", account, "--external-id", "OLD")["items"][0]["id"], old)
+        new = self.device(owner, "new")
+        table = self.write("old.csv", "externalId,latitude,longitude,country,capacity,commissioningDate\n"
+                           "Old,1,37,KEN,30,2021-01-15\n")
+        [refused] = self.rows("device", "import", table, *owner, code=REFUSED)["refused"]
+        self.assertIn(old, refused["reason"])
+        readings = self.write("both.csv", "device,start,end,wh\nold,2025-01-01,2025-01-02,900\n"
+                              "new,2025-01-01,2025-01-02,800\n")
+        self.assertEqual(len(self.rows("readings", "submit", readings, *owner)["accepted"]), 2)
+        self.drec("device", "profile", "commit", old, "address=Kisumu", *owner)
+        self.drec("device", "profile", "erase", old, *owner, says=("guesses your name", "1 of your devices"))
+        self.assertNotIn("guesses", self.drec("device", "profile", "erase", new, *owner).stderr)
+
     def test_lists_are_filtered(self):
         device = self.device(self.developer, "listed")
         found = self.json(
-            "device", "list", "--owner", "A4", "--external-id", "LISTED")["items"]
+            "device", "list", "--owner", "A4", "--external-id", "LISTED", *self.developer[:2])["items"]
         self.assertEqual([item["id"] for item in found], [device])
         self.assertEqual(
-            self.json("device", "list", "--owner", "A4", "--external-id", "nobody"),
+            self.json("device", "list", "--owner", "A4", "--external-id", "nobody", *self.developer[:2]),
             {"items": []})
         kinds = self.json("device", "list", "--device-type", "rooftop", "--country", "KEN")["items"]
         self.assertIn(device, [item["id"] for item in kinds])

@@ -2,11 +2,13 @@
 
 import csv
 import datetime
+import json
 from pathlib import Path
 
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
 from harness.proxy import Proxy
+from harness.running_network import REFUSED
 from harness.sales import pdf
 
 GROUP = ("InverterID,Inverter Brand Name,Installation Name,Issuer Organisation,Fuel Code,Technology Code,Capacity,"
@@ -41,11 +43,16 @@ class EvidentTests(PortalNetwork):
 
     def export(self, eacs, name, *more):
         return Path(self.path(name)), self.json("registry", "export", eacs, self.path(name), "--device-code", "G",
-                                                "--recipient-account", "A", "--devices", self.path("owned.csv"), *more)
+                                                "--recipient-account", "A", *more)
 
     def test_a_group_has_a_row_of_23_cells_for_each_device(self):
-        owner, _, ids, eacs = self.fleet()
-        folder, result = self.export(eacs, "group")
+        owner, keys, ids, eacs = self.fleet()
+        export = ("registry", "export", eacs, self.path("group"), "--device-code", "G", "--recipient-account", "A",
+                  "--devices", self.path("owned.csv"), "--json")
+        for key in "", self.developer[1]:
+            self.drec(*export, environment={"DREC_KEY": key}, code=REFUSED, says="names are private")
+        result = json.loads(self.drec(*export, environment={"DREC_KEY": keys[1]}).stdout)
+        folder = Path(self.path("group"))
         header, north, south = table(folder / "group.csv")
         self.assertEqual(",".join(header), GROUP)
         self.assertEqual(north[:5] + north[6:], [
@@ -73,12 +80,13 @@ class EvidentTests(PortalNetwork):
         send("photos", "--thread", thread, author=reviewer_keys)
         self.drec("document", "withdraw", send("photos", *about, ids[1]), *keys)
         del sent["photos"]
-        for name, reader in (("own", keys), ("reviewer", reviewer_keys)):
-            folder, result = self.export(eacs, name, *reader[:2])
+        for name, south, options in (("own", "south", [*keys[:2], "--devices", self.path("owned.csv")]),
+                                     ("reviewer", ids[1], reviewer_keys[:2])):
+            folder, result = self.export(eacs, name, *options)
             self.assertEqual([(path.split("/")[1], (folder / path).read_bytes()) for path in result["documents"]],
                              list(sent.items()))
             self.assertEqual(result["missingDocuments"], {"diagram": ids[1], "photos": f"{ids[0]}..{ids[1][1:]}"})
-            self.assertIn(["south", ids[1], "diagram", "missing"], table(folder / "documents.csv"))
+            self.assertIn([south, ids[1], "diagram", "missing"], table(folder / "documents.csv"))
             self.assertEqual((folder / "documents").stat().st_mode & 0o077, 0)
         folder, result = self.export(eacs, "stranger", *self.developer[:2])
         self.assertEqual((result["documents"], len(result["missingDocuments"])), ([], 4))

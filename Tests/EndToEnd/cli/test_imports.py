@@ -412,8 +412,8 @@ class LostAnswerTests(RunningNetwork):
         kept = self.kept("developer.key")
         self.assertEqual(len(kept), 1)
         self.assertEqual(stat.S_IMODE(os.stat(kept[0]).st_mode), 0o600)
-        devices = {n: self.json("device", "list", "--owner", "A4", "--external-id", f"lost {n}")
-                   ["items"] for n in range(3)}
+        devices = {n: self.json("device", "list", "--owner", "A4", "--external-id", f"lost {n}",
+                                *self.developer[:2])["items"] for n in range(3)}
         self.assertEqual([len(devices[n]) for n in range(3)], [1, 0, 1], "final all the same")
         self.drec("device", "profile", "show", devices[0][0]["id"], *self.developer,
                   code=REFUSED)

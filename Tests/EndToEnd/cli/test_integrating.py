@@ -64,7 +64,7 @@ class Integrating(RunningNetwork):
         owner = self.json("provenance", traded.group(1))["owners"][0]["account"]
         self.assertEqual(owner, "A3")
         table = self.write("day.csv", "device,start,end,wh\nroof,2024-01-01,2024-01-02,5000\n")
-        self.assertEqual(self.json("readings", "preview", table, "--account", "A4")["devices"][0]["device"], "D1")
+        self.assertEqual(self.json("readings", "preview", table, *self.developer)["devices"][0]["device"], "D1")
         # The same name again is refused, in the ledger's words.
         again = self.program("ROOF", "A3")
         self.assertEqual(again.returncode, 1)

@@ -62,16 +62,17 @@ class LargeImportTests(RunningNetwork):
         file = self.days(0)
         rows, public, member = self.counted("readings", "submit", file)
         # A device has several rows, which may repeat its readings at a shift.
-        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/reads/resolve": 3, "/v1/dry-run": 3,
-                                  "/v1/transactions": 3})
-        self.assertEqual(public, 7, "the version, network, nonce, account, its waiting rows, pools and parameters")
+        self.assertEqual(member, {"/v1/names/resolve": 1, "/v1/devices/resolve": 3, "/v1/reads/resolve": 3,
+                                  "/v1/dry-run": 3, "/v1/transactions": 3})
+        self.assertEqual(public, 8, "the version, network twice, nonce, account, waiting rows, pools and parameters")
         self.assertEqual(sorted(row["line"] for row in rows["accepted"]), list(range(2, DEVICES * DAYS + 2)))
         self.assertEqual(len({(row["device"], row["entry"]) for row in rows["accepted"]}), DEVICES)
         self.assertEqual(recorded_energy(rows["summary"][0]), DEVICES * 5_003)
 
         rows, public, member = self.counted("readings", "submit", file)
-        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/dry-run": 3, "/v1/reads/resolve": 6})
-        self.assertEqual((public, len(rows["known"])), (5, DEVICES * DAYS))
+        self.assertEqual(member, {"/v1/names/resolve": 1, "/v1/devices/resolve": 3, "/v1/dry-run": 3,
+                                  "/v1/reads/resolve": 6})
+        self.assertEqual((public, len(rows["known"])), (6, DEVICES * DAYS))
 
     @pytest.mark.slow
     def test_a_kill_with_batches_on_their_way_loses_and_repeats_nothing(self):

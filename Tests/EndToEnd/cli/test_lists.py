@@ -128,7 +128,7 @@ class ListTests(RunningNetwork):
                 (["--status", "closed"], []), (["--commissioned", "2020"], []),
                 (["--owner", "A4", "--off-taker", "agriculture"], [pump]),
                 (["--owner", "A3"], []), (["--country", "KEN", "--device-type", "irrigation-pump"], []),
-                (["--owner", "A4", "--external-id", "ROOF", "--country", "IND"], [])):
+                (["--owner", "A4", "--external-id", "ROOF", "--country", "IND", *self.developer[:2]], [])):
             self.assertEqual(listed(*options), found, options)
         self.assertEqual(
             [item["start"][:7] for item in

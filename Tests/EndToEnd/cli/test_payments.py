@@ -40,7 +40,7 @@ class PaymentTests(PortalNetwork):
         self.drec("provenance", lot["range"], "--proof", self.path("proof.json"))
         for verb in (["provenance", lot["range"]], ["device", "readings", device], ["device", "months", device],
                      ["verify", self.path("proof.json"), "--genesis", self.path("net/genesis.json")],
-                     ["readings", "preview", self.path("payments.csv"), "--account", self.account]):
+                     ["readings", "preview", self.path("payments.csv"), *self.owner]):
             self.drec(*verb, says="derived from payments")
 
     def test_what_is_minted_later_stays_derived_in_proofs_and_on_statements_of_many_ranges(self):

@@ -102,8 +102,8 @@ class MonthTests(RunningNetwork):
         text = METER + "".join(
             f"{name},2025-06-{day:02},{20_000 + 700 * (day * 7 % 11)},Wh\n"
             for name in ("left", "right") for day in range(1, 15))
-        self.drec("readings", "preview", self.write("twice.csv", text), "--account",
-                  self.developer[-1], says="the same values as left")
+        self.drec("readings", "preview", self.write("twice.csv", text), *self.developer,
+                  says="the same values as left")
 
     def test_a_new_meter_begins_anew(self):
         device = self.device(self.developer, "swap")
@@ -209,7 +209,7 @@ class MonthTests(RunningNetwork):
         before = self.json("node", "status")["logSize"]
         rows = self.rows("readings", "submit", file, "--dry-run", *self.developer, code=REFUSED)
         self.assertEqual((len(rows["acceptable"]), len(rows["refused"])), (1, 1))
-        told = self.json("readings", "preview", file, "--account", "A4")
+        told = self.json("readings", "preview", file, *self.developer)
         self.assertEqual((told["rows"], told["devices"][0]["device"]), (2, device))
         self.assertIn("unit", told["devices"][0]["doubt"])
         self.assertEqual(self.json("node", "status")["logSize"], before)

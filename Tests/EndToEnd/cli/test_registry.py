@@ -74,7 +74,8 @@ class RegistryTests(RunningNetwork):
         for eacs, volume, devices in ((f"EAC{project}-2023-1..4", 4, both),
                                       (f"EAC{project}-2023-5..7", 3, {("South", ids[1])})):
             folder = self.path(f"request {volume}")
-            self.drec("registry", "export", eacs, folder, *codes, "--devices", owned, says="registry request locks")
+            self.drec("registry", "export", eacs, folder, *codes, "--devices", owned,
+                      environment={"DREC_KEY": self.developer[1]}, says="registry request locks")
             with open(os.path.join(folder, "issue.json"), encoding="utf-8") as file:
                 request = json.load(file)
             self.assertEqual(request["productionVolume"], str(volume))

@@ -38,6 +38,11 @@ def sha256(content):
     return hashlib.sha256(content).digest()
 
 
+def plain_hash(account, name):
+    """The hash that programs up to 0.12.0 gave a device's name."""
+    return sha256(tagged("external-id", int(account[1:]).to_bytes(8, "big") + name.encode()))
+
+
 def canonical(value):
     return json.dumps(value, separators=(",", ":"), ensure_ascii=False).encode()
 
@@ -90,11 +95,11 @@ class DocumentAuthor:
         rest = field(4, numbers) + field(5, 0 if thread is None else thread + 1)
         return self.submit(field(COMMIT_DOCUMENT, field(2, KINDS[kind]) + field(3, one) + rest) for one in commitments)
 
-    def register_device(self, profile_root, meter_key=b""):
+    def register_device(self, profile_root, meter_key=b"", name_hash=None):
         """The result for a device of 20 kW in Kenya. No command lets its user choose the root."""
         details = {1: 1, 2: b"KEN", 3: 100, 4: 110, 5: 20_000, 6: 1_600_000_000, 7: 1, 8: 1, 9: 1}
         details |= {13: meter_key, 14: profile_root}
-        device = field(1, os.urandom(32)) + field(2, b"".join(field(*one) for one in details.items()))
+        device = field(1, name_hash or os.urandom(32)) + field(2, b"".join(field(*one) for one in details.items()))
         return self.submit([field(REGISTER_DEVICES, field(1, device))])[0]
 
     def submit_signed(self, rows, meters):

@@ -145,6 +145,17 @@ class DocumentTests(NetworkTestCase):
         self.json(self.east, "document", "withdraw", case, *self.seller)
         self.await_holders(samples(content))
 
+    def test_every_member_knows_the_secret_of_a_name_even_after_losing_its_registry(self):
+        self.west.stop()
+        for file in pathlib.Path(self.west.directory).rglob("registry.sqlite*"):
+            file.unlink()
+        self.network.start(self.west)
+        self.settle()
+        find = ("device", "list", "--owner", self.seller[3], "--external-id", "roof", *self.seller[:2])
+        for node in self.network.nodes:
+            poll(f"{node} finds the device",
+                 lambda node=node: self.network.drec(*find, node=node, code=None).stdout.startswith("D1 "))
+
     @pytest.mark.slow
     def test_strangers_wrong_roles_and_removed_keys_cannot_read_a_request(self):
         terms = ("--quantity", "5", "--price", "24.50", "--currency", "EUR", "--billing", "Hafenstrasse 17")

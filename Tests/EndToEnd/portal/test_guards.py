@@ -18,6 +18,7 @@ import zipfile
 import pytest
 
 from harness import processes
+from harness.document_author import DocumentAuthor, plain_hash
 from harness.login_codes import code
 from harness.page_text import words
 from harness.portal_client import PASSWORD, Client, PortalNetwork
@@ -354,6 +355,19 @@ class PrivacyTests(GuardCase):
         self.assertIn("Erase private data?", ann.ask("POST", f"/my/devices/{device}", {"do": "erase"})[2])
         self.assertIn("is erased", ann.ask("POST", f"/my/devices/{device}", {"do": "erase", "sure": "yes"})[2])
         self.assertEqual(self.copies(rb"Odhiambo|Kisumu Lane"), [])
+
+    def test_owners_are_told_which_names_can_be_guessed(self):
+        account, owner, ann = self.company("abe")
+        hidden = self.device(owner, "254700000124")
+        self.assertNotIn("guesses", ann.ask("GET", "/my/devices")[2])
+        DocumentAuthor(self.network.member, owner[1], account).register_device(
+            b"", name_hash=plain_hash(account, "254700000123"))
+        found = ann.ask("GET", "/my/devices?q=254700000123")[2]
+        self.assertIn("1 of your devices", found)
+        plain = re.search(r'href="/my/devices/(D\d+)"', found).group(1)
+        for device in plain, hidden:
+            question = ann.ask("POST", f"/my/devices/{device}", {"do": "erase"})[2]
+            self.assertEqual("guesses your name" in question, device == plain)
 
     def test_erasing_by_key_file_reaches_the_portal(self):
         _, owner, ann = self.company("bea")

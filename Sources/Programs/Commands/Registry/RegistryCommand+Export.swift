@@ -31,7 +31,7 @@ extension RegistryCommand {
         var deviceCode: RegistryCode?
         @Option(help: "The registry's account that gets the certificates.")
         var recipientAccount: RegistryCode?
-        @Option(help: "Your table of devices, so that the files have your own ids. Needs a key.")
+        @Option(help: "Your table of devices, so that the files have your ids. Needs your key.")
         var devices: String?
         @Option(help: "The facility's time zone, in which the request's period is written.")
         var timeZone: String?

@@ -6,6 +6,9 @@ import Primitives
 package struct DeviceNames {
     typealias Entry = (name: ExternalID, serial: String?)
 
+    private static let missingKey: ClientFailure = .refused(
+        "The devices' names are private. Give --key of their owner, or leave out --devices.")
+
     private var names: [Entry] = []
 
     /// - Throws: where a row of the table cannot be read.
@@ -28,15 +31,15 @@ package struct DeviceNames {
     {
         let hidden: Set<AccountID> = .init(
             devices.filter { $0.externalIdHash.map(DeviceNaming.isPlain) == false }.map(\.owner))
-        guard hidden.isEmpty || client.nameAccess != nil else {
-            throw ClientFailure.failed("--devices needs --key: the devices' names are private")
-        }
+        guard hidden.isEmpty || client.nameAccess != nil else { throw Self.missingKey }
         let plain: Set<AccountID> = Set(devices.map(\.owner)).subtracting(hidden)
         let namings: [DeviceNaming] =
             try await client.namings(of: hidden.sorted()) + plain.map(DeviceNaming.init(plainOf:))
         var byHash: [Digest: Entry] = [:]
         for naming in namings {
-            if let obstacle = naming.obstacle { throw obstacle }
+            if let obstacle = naming.obstacle {
+                throw obstacle.isRefusal ? Self.missingKey : obstacle
+            }
             for entry in names.reversed() {
                 for hash in naming.hashes(of: entry.name) { byHash[hash] = entry }
             }
