@@ -45,8 +45,9 @@ struct ThreadView {
         case .deposit: tr("Deposit request {number}", ["number": number])
         case .receipt, .payment: tr("Payment received")
         case .refund: tr("Refund")
+        case .paid: tr("Marked as paid")
         case nil where document.fields["declined"] != nil: tr("Declined")
-        case .note, nil:
+        case .note, .unpaidDelivery, nil:
             document.header.kind == .request || document.header.number == thread.number
                 ? HTML(document.header.kind.phrase) : tr("Message")
         }
