@@ -59,7 +59,7 @@ def measure(program: str, count: int) -> None:
             child = subprocess.Popen([program, "screen", *files, "--csv"], stdout=output)
             _, status, usage = os.wait4(child.pid, 0)
         seconds = time.monotonic() - began
-        if status != 0:
+        if os.waitstatus_to_exitcode(status) not in (0, 3):
             raise SystemExit("drec screen failed.")
         with (folder / "findings.csv").open() as findings:
             accused = {row["device"] for row in csv.DictReader(findings)}

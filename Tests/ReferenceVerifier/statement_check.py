@@ -1,4 +1,4 @@
-"""Compares a saved statement with its proof, as "A proof in a page" in Proof-format.md describes it."""
+"""Compares a saved statement with its proof, as Saved-statements.md describes it."""
 
 import calendar
 import collections

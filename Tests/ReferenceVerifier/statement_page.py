@@ -1,4 +1,4 @@
-"""Reads the text that a saved statement shows, as "A proof in a page" in Proof-format.md describes it."""
+"""Reads the text that a saved statement shows, as Saved-statements.md describes it."""
 
 import hashlib
 import json

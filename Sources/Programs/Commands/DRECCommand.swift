@@ -87,7 +87,7 @@ struct DRECCommand: AsyncParsableCommand {
             a D-REC came from, who owned it and whether it is redeemed.
 
             Exit codes: 0 done, 1 refused by the ledger or partly refused, 2 a failure (no \
-            connection, unreadable file), 64 wrong usage.
+            connection, unreadable file), 3 or 4 a check found a problem, 64 wrong usage.
 
             An https node is verified against the system's certificates or SSL_CERT_FILE, and \
             reached through https_proxy unless no_proxy names it.

@@ -13,7 +13,6 @@ from harness.claims import WHOLE_DAY, ClaimNetwork, hours
 from harness.forged_proofs import failing
 from harness.forged_reports import (
     INVALID, changed, postdated, proof_damages, random_inputs, recomputed, unrecorded, with_parts, without, zipped)
-from harness.running_network import REFUSED
 from harness.settings import SEED
 
 ENERGY, DEVICES = "proofs/energy-1.json", "proofs/devices-1.json"
@@ -109,8 +108,7 @@ class ForgedReportTests(ClaimNetwork):
                 raw, title = changed(proof, path, change), f"{name} {number}: {path}"
                 self.check(title, "proofs", zipped(self.unbound | {name: raw}), f"in the step {step}")
                 with self.subTest(title):
-                    alone = self.json("verify", self.write("part.json", raw.decode()), "--genesis", str(self.genesis),
-                                      code=REFUSED)
+                    alone = self.verified(self.write("part.json", raw.decode()), "--genesis", str(self.genesis))
                     self.assertEqual(failing(alone), [step])
 
     def test_recomputing_every_file_does_not_help_proofs_that_do_not_fit(self):

@@ -176,9 +176,10 @@ class ClaimHoldingsTests(ClaimNetwork):
         self.drec("device", "suspend", devices["before"], "--reason", "falseData", *self.initiative)
         with open(self.path("earlier.zip"), "wb") as file:
             file.write(zipped(self.files))
-        checked = self.drec("verify", file.name, "--genesis", self.path("net/genesis.json"), "--json",
-                            "--online", f"http://127.0.0.1:{self.network.public}")
-        self.assertHas(json.loads(checked.stdout)["today"], standing="doubted", kilowattHours=6, faultyKilowattHours=2)
+        checked = self.verified(file.name, "--genesis", self.path("net/genesis.json"),
+                                "--online", f"http://127.0.0.1:{self.network.public}")
+        self.assertEqual(checked["verdict"], "faulty")
+        self.assertHas(checked["today"], standing="doubted", kilowattHours=6, faultyKilowattHours=2)
         self.drec("device", "reinstate", devices["before"], *self.initiative)
         self.assertHas(self.report(), eligible=10_000, leftOut=0)
 

@@ -12,6 +12,7 @@ import verify_proofs
 from harness import forged_corrections, forged_disclosures, forged_histories, forged_proofs, forged_verified, processes
 from harness.forged_proofs import BASES, NAMED, Maker, both, by_chance, edit, failing
 from harness.forged_verified import ATTESTOR, leaf
+from harness.running_network import FINDINGS, VERDICT_CODES
 from harness.settings import DREC, IS_LARGE, SEED
 from harness.verified_histories import of_frozen, of_refused, of_sold
 
@@ -42,7 +43,7 @@ class ForgedProofTests(unittest.TestCase):
         proof = verify_proofs.Proof(raw, genesis).run()
         verdicts = {line["step"]: line["verdict"] for line in report["steps"]}
         self.assertEqual(verdicts, proof.verdicts, (name, report["steps"], proof.reasons))
-        self.assertEqual(report["holds"], result.returncode == 0, name)
+        self.assertEqual((report["verdict"], result.returncode), (proof.verdict, VERDICT_CODES[proof.verdict]), name)
         self.assertEqual(report["levels"]["witnessed"], proof.witnesses, name)
         self.assertEqual((report["holds"], report["disclosed"]), (proof.holds, proof.disclosed), name)
         if proof.holds:
@@ -114,4 +115,5 @@ class ForgedVerifiedEnergyTests(ForgedProofTests):
                               "A proof cannot show that no other range has the same energy."], result)
             own = processes.run([DREC, "verify", paths[0], "--genesis", paths[1]])
             self.assertEqual(result.stdout.splitlines()[-1], own.stdout.splitlines()[-1])
-            self.assertEqual(result.returncode, 0)
+            self.assertEqual(result.returncode, own.returncode)
+            self.assertEqual(own.returncode, 0 if own.stdout.endswith("The proof holds.\n") else FINDINGS)

@@ -7,12 +7,15 @@ import base64
 import datetime
 import json
 import os
+import pathlib
 import random
+import re
 import subprocess
 import sys
 import unittest
 
 import proof_pieces
+import statement_check
 import verify_proofs
 from harness.processes import PATIENCE, poll
 from harness.proof_network import OPENING, STATEMENT_TYPE, ProofNetwork
@@ -128,15 +131,29 @@ class ProofFileTests(ProofNetwork):
         with open(path, "wb") as file:
             file.write(page)
         own = self.drec("verify", path, "--genesis", self.genesis,
-                        says=("Redeemed for A school – Nairobi", "was not checked"))
+                        says="Redeemed for A school – Nairobi")
         self.assertEqual(own.stdout.splitlines()[-1], "The proof holds.")
         result = subprocess.run(
             [sys.executable, "-B", verify_proofs.__file__, path, "--genesis", self.genesis],
             capture_output=True, text=True, timeout=PATIENCE)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        # What people wrote stands in the page as well, and is no part of the proof.
-        self.assertIn("A school – Nairobi".encode(), page)
-        self.agree(page.replace(b"Nairobi", b"London"), True)
+        pathlib.Path(path).write_bytes(page.replace(b"Nairobi", b"London"))
+        own = self.drec("verify", path, "--genesis", self.genesis, code=REFUSED, says="A school – London")
+        self.assertEqual(own.stdout.splitlines()[-1], "The statement does not hold.")
+        pathlib.Path(path).write_bytes(page.decode().encode("utf-16"))
+        self.drec("verify", path, "--genesis", self.genesis, code=FAILED, says="as HTML")
+
+    def test_no_text_of_a_statement_can_be_edited(self):
+        page = self.statement()
+        proof = verify_proofs.Proof(page, pathlib.Path(self.genesis).read_bytes()).run()
+        self.assertTrue(proof.holds, proof.page_difference)
+        places = [match.end() for match in re.finditer(rb">(?=[^<\s])", page)]
+        self.assertGreater(len(places), 100)
+        for place in places:
+            # The proof has its own seal.
+            if not page.startswith(b"{", place):
+                changed = page[:place] + b"1" + page[place:]
+                self.assertTrue(statement_check.difference(changed, proof), page[place:place + 60])
 
     def test_a_user_chooses_the_depth_and_the_country(self):
         def proved(id, *more):
@@ -327,7 +344,7 @@ class ProofFileTests(ProofNetwork):
                   self.genesis, code=FAILED, says="checkpoint")
         self.drec("verify", new, "--genesis", self.genesis, code=FAILED, says="never.json")
         self.drec("verify", self.genesis, code=USAGE, says="--genesis")
-        self.drec("verify", self.genesis, "--genesis", self.genesis, code=REFUSED,
+        self.drec("verify", self.genesis, "--genesis", self.genesis, code=FAILED,
                   says="format      FAILS")
         self.drec("verify", new, "--genesis", self.genesis, "--require-witness=-1", code=USAGE)
         for path in ("DREC101-2022-1/proof?after=x", "DREC101-2022-1/proof?after=99999999",

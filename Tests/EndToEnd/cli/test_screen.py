@@ -8,7 +8,7 @@ import unittest
 
 import pytest
 
-from harness.running_network import REFUSED, USAGE, RunningNetwork
+from harness.running_network import FINDINGS, REFUSED, USAGE, RunningNetwork
 
 DATA = os.environ.get("DREC_DATA", "")
 DAYS = [datetime.date(2025, 1, 1) + datetime.timedelta(number) for number in range(61)]
@@ -25,7 +25,7 @@ class ScreenTests(RunningNetwork):
     trial_because = "readings with fixed dates"
 
     def findings(self, *arguments):
-        rows = csv.reader(self.drec("screen", *arguments, "--csv").stdout.splitlines())
+        rows = csv.reader(self.drec("screen", *arguments, "--csv", code=FINDINGS).stdout.splitlines())
         self.assertEqual(next(rows)[:4], ["device", "quarter", "detector", "value"])
         return [tuple(row[:4]) for row in rows]
 
@@ -41,7 +41,7 @@ class ScreenTests(RunningNetwork):
         devices, readings = self.files()
         expected = [("roof", "2025-Q1", "Twin", "1.111"), ("copy", "2025-Q1", "Twin", "0.900")]
         self.assertEqual(self.findings("--devices", devices, "--readings", readings), expected)
-        self.drec("screen", "--devices", devices, "--readings", readings,
+        self.drec("screen", "--devices", devices, "--readings", readings, code=FINDINGS,
                   says="copy  2025-Q1  Twin: These are the readings of roof times 0.90.")
 
         counters = self.write("counters.csv", "device;timestamp;counter\r\n" + "".join(
@@ -62,7 +62,7 @@ class ScreenTests(RunningNetwork):
         for latitude, served in (-1.5, 1), (-1.49, 0):
             sun = self.write("sun.csv", "latitude,longitude,date,wh_per_m2\n" + "".join(
                 f"{latitude},36.5,{day},{energy // 20}\n" for day, energy in zip(DAYS, energies()["roof"])))
-            self.drec("screen", "--devices", devices, "--readings", readings, "--irradiance", sun,
+            self.drec("screen", "--devices", devices, "--readings", readings, "--irradiance", sun, code=FINDINGS,
                       says=f"{served} of 2 devices")
 
     def test_wrong_files_are_named(self):
@@ -71,7 +71,8 @@ class ScreenTests(RunningNetwork):
         others = self.write("others.csv", "device,start,end,wh\nshed,2025-01-01,2025-01-02,5\n")
         self.drec("screen", "--devices", devices, "--readings", others, code=REFUSED,
                   says="shed is not among the devices")
-        self.drec("screen", "--devices", devices, "--readings", readings, others, says="1 row left out")
+        self.drec("screen", "--devices", devices, "--readings", readings, others, code=FINDINGS,
+                  says="1 row left out")
         self.drec("screen", "--devices", devices, "--readings", readings, "--owners", others, code=2, says="owner")
         self.drec("screen", "--devices", devices, "--readings", readings, "--irradiance", others, code=2,
                   says="No whole day of sunlight")

@@ -93,6 +93,8 @@ class VerifiedFileTests(ProofNetwork):
         self.assertIn("as R-1", self.holds(f"#{redeemed}", "1", "1001", "2001..3000", "1..12000"))
         page = self.statement(redeemed)
         self.assertTrue(self.agree(page, True)["inPage"])
+        for language in "es", "fr":
+            self.agree(self.statement(redeemed, language), True)
         self.agree(page.replace(b"proof.v6", b"proof.v1", 1), False)
         self.agree(page.replace(b"proof.v6", b"proof.v5"), False)
         self.agree(page.replace(b"proof.v6", b"proof.v99"), False)

@@ -34,7 +34,7 @@ def choose_file(page: Page, path: FilePath) -> dict[str, Any]:
 def verify_in_browser(
     page_html_path_or_url: FilePath, genesis_path: FilePath, zip_paths: Iterable[FilePath],
 ) -> list[dict[str, Any]]:
-    """Returns `holds`, `failedStep`, `reason` and `report` (report.json, if it holds) of each ZIP."""
+    """Returns `holds`, `verdict`, `failedStep`, `reason` and `report` (report.json, if it holds) of each ZIP."""
     url = os.fspath(page_html_path_or_url)
     if "://" not in url:
         url = Path(url).resolve().as_uri()
@@ -46,7 +46,7 @@ def verify_in_browser(
             page.goto(url)
             page.set_input_files("#genesis", os.fspath(genesis_path))
             results = [choose_file(page, path) for path in zip_paths]
-        return [{name: one[name] for name in ("holds", "failedStep", "reason", "report")} for one in results]
+        return [{name: one[name] for name in ("holds", "verdict", "failedStep", "reason", "report")} for one in results]
 
     # Playwright allows one driver in a thread, and the caller may have its own.
     with ThreadPoolExecutor(1) as thread:

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 import verify_report
 from harness.attested_network import AttestedNetwork
 from harness.browser_reports import verify_in_browser
-from harness.running_network import REFUSED, RunningNetwork
+from harness.running_network import RunningNetwork
 
 PLACES = {"KEN": (-1.15, 36.96), "UGA": (0.35, 32.58), "IND": (21.15, 79.09), "DEU": (52.5, 13.4),
           "USA": (38.5, -121.5), "CAN": (49.9, -97.1), "NZL": (-37.8, 175.3)}
@@ -56,7 +56,7 @@ class ClaimNetwork(AttestedNetwork):
         # Starting Chromium costs more than all its verdicts, so it judges a class's files together.
         found = verify_in_browser(f"http://127.0.0.1:{cls.network.public}/verify", cls.genesis, cls.judged)
         different = {name: verdict for (name, ours), verdict in zip(cls.judged.values(), found, strict=True)
-                     if any(verdict[member] != ours[member] for member in ("holds", "failedStep", "report"))}
+                     if any(verdict[member] != ours[member] for member in ("verdict", "failedStep", "report"))}
         assert not different, f"the browser disagrees: {different}"
 
     def setUp(self) -> None:
@@ -127,7 +127,7 @@ class ClaimNetwork(AttestedNetwork):
         ours = verify_report.verify(io.BytesIO(raw), self.genesis.read_bytes())
         self.assertEqual(ours["failedStep"], step, ours["reason"])
         self.judged[path] = f"{self._testMethodName} {name}", ours
-        theirs = self.json("verify", str(path), "--genesis", str(self.genesis), code=REFUSED if step else 0)
+        theirs = self.verified(str(path), "--genesis", str(self.genesis))
         self.assertEqual(theirs, {**ours, "reason": theirs["reason"]})
         return ours
 

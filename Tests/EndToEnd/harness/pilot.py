@@ -94,7 +94,7 @@ class Pilot(Consortium):
         self.buyer = self.register("buyer", self.first)
         self.log_in(self.south, "sam", self.seller)
         assert not any(self.first.authority.json("pending list").values())
-        assert "unsafe" not in self.first.observer.drec(manual("Install", "node status")).stdout
+        assert "unsafe" not in self.first.observer.drec(manual("Install", "node status"), None).stdout
 
     def an_auditor_approves_three_plants(self):
         for country, latitude, longitude, zone in PLANTS:

@@ -1,17 +1,15 @@
 """A running node with a history to prove, and checks of a proof by drec and by the reference verifier."""
 
 import base64
-import json
 import os
 import pathlib
-import subprocess
 import urllib.error
 import urllib.request
 
 import verify_proofs
-from harness.processes import PATIENCE, poll
-from harness.running_network import REFUSED, RunningNetwork
-from harness.settings import DREC, ROOT
+from harness.processes import poll
+from harness.running_network import RunningNetwork
+from harness.settings import ROOT
 
 #: The format of redemptions under rules 7, which has the country, and the start of such a proof in a page.
 STATEMENT_TYPE = verify_proofs.MEDIA_TYPES[5].encode()
@@ -73,12 +71,7 @@ class ProofNetwork(RunningNetwork):
 
     def told(self, path, *more):
         """What drec says of a file: verdicts by step."""
-        result = subprocess.run(
-            [DREC, "verify", path, "--genesis", self.genesis, "--json", *more],
-            capture_output=True, text=True, timeout=PATIENCE)
-        self.assertIn(result.returncode, (0, REFUSED), result.stderr)
-        report = json.loads(result.stdout)
-        self.assertEqual(report["holds"], result.returncode == 0)
+        report = self.verified(path, "--genesis", self.genesis, *more)
         self.assertEqual(report["holds"], report["statement"] is not None)
         return report
 
@@ -93,12 +86,13 @@ class ProofNetwork(RunningNetwork):
         ours = {line["step"]: line["verdict"] for line in report["steps"]}
         self.assertEqual(ours, proof.verdicts, (name, report["steps"], proof.reasons))
         self.assertEqual(report["levels"]["witnessed"], proof.witnesses, name)
-        self.assertEqual((report["holds"], report["disclosed"]), (proof.holds, proof.disclosed), name)
+        self.assertEqual((report["verdict"], report["disclosed"]), (proof.verdict, proof.disclosed),
+                         (name, report["pageDifference"], proof.page_difference))
         if proof.holds:
             summary = proof.summary()
             self.assertEqual({member: report["statement"][member] for member in summary}, summary, name)
         if holds is not None:
-            self.assertEqual(report["holds"], holds, (name, report["steps"]))
+            self.assertEqual(report["holds"], holds, (name, report["steps"], report["pageDifference"]))
         return report
 
     def raw(self, id, *more):
@@ -115,10 +109,10 @@ class ProofNetwork(RunningNetwork):
             self.assertEqual(error.code, 503)
             return 0
 
-    def statement(self, redemption=None):
+    def statement(self, redemption=None, language="en"):
         """The page of a redemption, once the node can prove it."""
         def proved():
-            status, page = self.network.get(f"/redemptions/{redemption or self.redemption}")
+            status, page = self.network.get(f"/redemptions/{redemption or self.redemption}?lang={language}")
             self.assertEqual(status, 200)
             return page if OPENING in page else None
         return poll("a proof in the statement", proved)

@@ -46,13 +46,17 @@ class ReleasedNetwork:
             if change["status"] == "pending":
                 self.drec("pending", "cancel", "parameters", "--effective", change["effective"], *initiative)
         poll("the authorities know each other's versions", lambda: all(
-            one["rules"] for one in json.loads(self.drec("node", "status", "--json"))["operation"]["authorities"]))
+            one["rules"] for one in json.loads(self.status("--json"))["operation"]["authorities"]))
         self.drec("parameters", "set", "--rules", "10", *initiative)
-        poll("the rules are in force", lambda: "--rules" not in self.drec("node", "status"))
+        poll("the rules are in force", lambda: "--rules" not in self.status())
 
-    def drec(self, *arguments):
+    def status(self, *options):
+        """A stored node lacks a recent backup, so its exit code is not 0."""
+        return self.drec("node", "status", *options, check=False)
+
+    def drec(self, *arguments, check=True):
         """Runs a command in the network's directory against its first node; returns the output."""
         node = self.nodes[0]
         environment = {**bare_environment(), "DREC_PUBLIC": f"http://127.0.0.1:{node.public}",
                        "DREC_MEMBER": f"http://127.0.0.1:{node.member}"}
-        return processes.run([DREC, *arguments], cwd=self.directory, env=environment, check=True).stdout
+        return processes.run([DREC, *arguments], cwd=self.directory, env=environment, check=check).stdout

@@ -12,7 +12,8 @@ from harness.assertions import FieldAssertions
 from harness.settings import DREC
 from harness.single_node import Network
 
-REFUSED, FAILED, USAGE = 1, 2, 64
+REFUSED, FAILED, FINDINGS, USAGE = 1, 2, 3, 64
+VERDICT_CODES = {"good": 0, "invalid": 1, "damaged": 2, "faulty": 3, "outOfDate": 4}
 #: Beside --production, for tests that can wait for no notice and have old readings.
 TRIAL_PACE = ("--minimum-delay-seconds", "0", "--history-limit-seconds", "316224000")
 
@@ -105,6 +106,22 @@ class RunningNetwork(FieldAssertions):
 
     def json(self, *arguments, code=0):
         return json.loads(self.drec(*arguments, "--json", code=code).stdout)
+
+    def verified(self, *arguments):
+        """The JSON of `drec verify`, whose exit code must be that of its verdict."""
+        result = processes.run([DREC, "verify", *arguments, "--json"], env=self.network.environment())
+        self.assertTrue(result.stdout, result.stderr)
+        report = json.loads(result.stdout)
+        self.assertEqual(result.returncode, VERDICT_CODES[report["verdict"]], result.stderr)
+        self.assertEqual(report["holds"], report["verdict"] not in ("invalid", "damaged"))
+        return report
+
+    def node_status(self):
+        """The JSON of `drec node status` for a ready node, whose exit code must follow its troubles."""
+        result = processes.run([DREC, "node", "status", "--json"], env=self.network.environment())
+        status = json.loads(result.stdout)
+        self.assertEqual(result.returncode, FINDINGS if status["operation"]["troubles"] else 0, result.stderr)
+        return status
 
     def rows(self, *arguments, code=0, environment=None):
         """The JSON objects that a verb tells, one a line, by their status."""

@@ -144,7 +144,7 @@ class EvidenceTests(unittest.TestCase):
         self.assertEqual(self.evidence(witness), [found], "forgotten with the process")
         listed = self.network.drec("authority", "evidence", "list", node=witness).stdout
         self.assertRegex(listed, r"authority-3  nullifyFinalize  epoch 0, view \d+ .*not on record")
-        self.assertIn("authority-3", self.network.drec("node", "status", node=witness).stdout)
+        self.assertIn("authority-3", self.network.drec("node", "status", node=witness, code=3).stdout)
         page = witness.get("/operation", port=witness.member)[1].decode()
         self.assertIn("Voted both to skip a view and to finalize its block", page)
         self.assertEqual(list(other.pages("/v1/double-votes")), [])

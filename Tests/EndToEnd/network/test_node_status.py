@@ -44,9 +44,11 @@ class StatusTests(unittest.TestCase):
             "KEN", "--new-key", os.path.join(self.folder, f"{self.count}.key"), "--key", self.key,
             "--account", "A1", node=node, code=code)
 
-    def told(self, node, code=0):
-        """The lines of `drec node status`."""
+    def told(self, node, code=None):
+        """The lines of `drec node status`. Unless the node fails, only "all is well" has the exit code 0."""
         result = self.network.drec("node", "status", node=node, code=None)
+        if code is None:
+            code = 0 if result.stdout.startswith("all is well") else 3
         self.assertEqual(result.returncode, code, f"{result.stdout}{result.stderr}{node.account()}")
         return result.stdout.splitlines()
 

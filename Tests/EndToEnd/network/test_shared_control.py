@@ -95,7 +95,7 @@ def check_widths(urls, cookies):
 def test_three_members_replace_a_stolen_initiative():
     members = Consortium()
     drec, observer = members.drec, members.observer
-    assert not re.search("unsafe|trial", drec("node", "status").stdout)
+    assert not re.search("unsafe|trial", drec("node", "status", code=None).stdout)
     drec("account", "register", "--kind", "developer", "--name", "Village Solar", "--country", "KEN",
          "--new-key", f"{members.keys}/solar.key", *members.member(2))
     # The first device starts the notice.
@@ -144,7 +144,7 @@ def test_three_members_replace_a_stolen_initiative():
     assert "refusal 816" in drec("account", "suspend", "A5", "--key", f"{members.keys}/heir.key", "--account", "A1",
                           code=1).stderr
     assert [item["parameters"]["dayFactorPPM"] for item in observer.pages("/v1/parameters")] == [1_500_000]
-    assert "no takeover key" not in drec("node", "status").stdout
+    assert "no takeover key" not in drec("node", "status", code=None).stdout
 
     form = {"power": "policy", "buyerFee": "1.5"}
     assert person.ask("POST", "/my/network", {**form, "buyerFee": "much"})[0] == 422

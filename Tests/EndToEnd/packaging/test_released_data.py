@@ -12,10 +12,12 @@ import pytest
 import verify_proofs
 from harness import processes
 from harness.cluster import Node
+from harness.edited_statements import forgeries
 from harness.kill_steps import build_library
 from harness.portal_client import Client
 from harness.processes import poll
 from harness.released_network import ReleasedNetwork
+from harness.running_network import VERDICT_CODES
 from harness.settings import DREC, RELEASED
 
 VOTE = "drec parameters set --rules 10"
@@ -46,8 +48,23 @@ def test_a_saved_proof_holds_for_its_network_only(proof):
     for version in VERSIONS:
         genesis = RELEASED / version / "genesis.json"
         result = processes.run([DREC, "verify", proof, "--genesis", genesis])
-        assert result.returncode == (0 if version == own.name else 1), result.stdout + result.stderr
-        assert verify_proofs.Proof(proof.read_bytes(), genesis.read_bytes()).run().holds == (version == own.name)
+        is_faulty = proof.name in ("frozen.proof.json", "withdrawn.proof.json")
+        verdict = "invalid" if version != own.name else "faulty" if is_faulty else "good"
+        assert result.returncode == VERDICT_CODES[verdict], result.stdout + result.stderr
+        assert verify_proofs.Proof(proof.read_bytes(), genesis.read_bytes()).run().verdict == verdict
+
+
+@pytest.mark.parametrize(("statement", "genesis"), [
+    *((f"{version}/proofs/statement.html", f"{version}/genesis.json") for version in VERSIONS),
+    ("statement-0.12.0.html", "statement-0.12.0.genesis.json")])
+def test_a_saved_statement_holds_only_unedited(statement, genesis, tmp_path):
+    page, path = (RELEASED / statement).read_bytes(), tmp_path / "statement.html"
+    for name, saved in ("unedited", page), *forgeries(page):
+        path.write_bytes(saved)
+        verdict = "good" if saved == page else "invalid"
+        result = processes.run([DREC, "verify", path, "--genesis", RELEASED / genesis])
+        assert result.returncode == VERDICT_CODES[verdict], (name, result.stdout[-400:])
+        assert verify_proofs.Proof(saved, (RELEASED / genesis).read_bytes()).run().verdict == verdict, name
 
 
 @pytest.mark.smoke

@@ -9,7 +9,7 @@ from harness.page_text import words
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD, Client
 from harness.processes import poll
-from harness.running_network import FAILED, REFUSED, USAGE
+from harness.running_network import FAILED, REFUSED, USAGE, VERDICT_CODES
 
 TODAY = datetime.datetime.now(datetime.UTC).date()
 #: The first of two months that lie in one year, and within a production network's history.
@@ -22,7 +22,9 @@ class TodaysStanding(PortalWalk):
 
     def today(self, file):
         url = f"http://127.0.0.1:{self.network.public}"
-        return self.json("verify", file, "--genesis", self.path("net/genesis.json"), "--online", url)["today"]
+        result = self.verified(file, "--genesis", self.path("net/genesis.json"), "--online", url)
+        self.assertTrue(result["today"]["standing"] == "valid" or result["verdict"] != "good", result["today"])
+        return result["today"]
 
     def shown_today(self, page, file):
         page.goto(f"http://127.0.0.1:{self.network.public}/verify")
@@ -273,9 +275,11 @@ class BadNewsTests(TodaysStanding):
             return self.write("late.json", self.network.get(f"{path}/proof")[1].decode())
 
         def assert_today(file, standing, *figures):
-            lines = self.drec("verify", file, *genesis, *online).stdout.splitlines()
+            verdict = "good" if standing == "valid" else standing
+            lines = self.drec("verify", file, *genesis, *online, code=VERDICT_CODES[verdict]).stdout.splitlines()
             self.assertEqual(self.today(file)["standing"], standing)
             self.assertEqual(self.shown_today(page, file), standing)
+            self.assertEqual(json.loads(page.text_content("#report"))["verdict"], verdict)
             for headline in lines[0].partition(".")[0], page.inner_text("#today h2"):
                 self.assertEqual(list(map(int, re.findall(r"\d+", headline.replace(",", "")))), list(figures))
 

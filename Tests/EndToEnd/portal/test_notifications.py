@@ -123,7 +123,7 @@ class MailTests(NotifyingNetwork):
     def test_a_rejected_address_is_its_users_problem(self):
         person = self.member("nobody@buyer.example", self.register("buyer")[1])
         self.shown(person, "rejected")
-        self.assertNotIn("mail", [trouble["kind"] for trouble in self.json("node", "status")["operation"]["troubles"]])
+        self.assertNotIn("mail", [trouble["kind"] for trouble in self.node_status()["operation"]["troubles"]])
 
     def test_mail_needs_the_role_the_topic_and_a_confirmed_address(self):
         (_, seller), (buyer, keys) = self.register("developer"), self.register("buyer")

@@ -14,6 +14,8 @@ import unittest
 
 from harness import processes
 from harness.portal_client import PortalNetwork
+from harness.running_network import FINDINGS
+from harness.settings import DREC
 
 PROGRAMS = next(iter(sorted(glob.glob("/usr/lib/postgresql/*/bin"), reverse=True)), None) or (
     os.path.dirname(shutil.which("initdb") or ""))
@@ -79,7 +81,11 @@ class PartnerDatabaseTests(PortalNetwork):
         return self.drec("node", "source", verb, "--config", self.config, *arguments, **more)
 
     def note(self):
-        return self.json("node", "source", "list", "--config", self.config)["note"]
+        result = processes.run([DREC, "node", "source", "list", "--config", self.config, "--json"])
+        note = json.loads(result.stdout)["note"]
+        has_problem = any(words in note for words in ("web page", "ended with", "/my/jobs/"))
+        self.assertEqual(result.returncode, FINDINGS if has_problem else 0, note)
+        return note
 
     def insert(self, day, wh):
         self.database.do(f"INSERT INTO reading VALUES ('PUMP', '2024-06-{day:02} 00:00+00', "

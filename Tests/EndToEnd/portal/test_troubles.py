@@ -29,7 +29,7 @@ def troubles(site):
 
 def await_kinds(site, *kinds):
     poll(lambda: troubles(site), lambda: set(kinds) <= set(troubles(site)))
-    status = site.drec("node", "status").stdout
+    status = site.drec("node", "status", code=3).stdout
     for kind in kinds:
         assert f"kind={kind} " in site.node.said(1_000)
     return status

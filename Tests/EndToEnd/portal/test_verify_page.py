@@ -9,9 +9,9 @@ import collections
 import datetime
 import json
 import os
+import pathlib
 import random
 import re
-import subprocess
 import unittest
 
 import playwright.sync_api
@@ -31,10 +31,11 @@ from harness import (
     proof_network,
     signature_vectors,
 )
+from harness.edited_statements import edited, forgeries, saved_copies, without_checksum
 from harness.processes import PATIENCE
 from harness.proof_network import OPENING
-from harness.running_network import REFUSED, RunningNetwork
-from harness.settings import CHROMIUM, DREC, RELEASED, ROOT, SEED, WAITING
+from harness.running_network import RunningNetwork
+from harness.settings import CHROMIUM, RELEASED, ROOT, SEED, WAITING
 
 FORGED = os.environ.get("DREC_PROOFS", "")
 PICTURES = os.environ.get("DREC_SCREENSHOTS", "")
@@ -194,19 +195,18 @@ class VerificationPageTests(RunningNetwork):
         path = self.path("judged.json")
         with open(path, "wb") as file:
             file.write(raw)
-        result = subprocess.run(
-            [DREC, "verify", path, "--genesis", genesis or self.genesis, "--json", *more],
-            capture_output=True, text=True, timeout=PATIENCE)
-        self.assertIn(result.returncode, (0, REFUSED), result.stderr)
-        return json.loads(result.stdout)
+        return self.verified(path, "--genesis", genesis or self.genesis, *more)
 
     def agree(self, report, ours, name=""):
         def verdicts(one):
             return {line["step"]: line["verdict"] for line in one["steps"]}
 
         self.assertEqual(verdicts(report), verdicts(ours), (name, report["steps"], ours["steps"]))
-        for part in ("holds", "levels", "statement", "disclosed"):
+        for part in ("holds", "levels", "statement", "disclosed", "pageDifference"):
             self.assertEqual(report[part], ours[part], name)
+        # Only the page has asked its node.
+        if self.page.locator("#today > :not([data-standing=valid], [data-standing=unknown])").count() == 0:
+            self.assertEqual(report["verdict"], ours["verdict"], name)
         shown = self.page.eval_on_selector_all(
             "[data-level]", "all => all.map(one => one.dataset.verdict)")
         expected = [report["levels"]["included"], report["levels"]["final"],
@@ -542,7 +542,6 @@ class VerificationPageTests(RunningNetwork):
     def test_a_statement_is_taken_like_the_file_in_it(self):
         page = self.statement()
         self.assertTrue(self.judge(page, True)["inPage"])
-        self.assertIn("embedded in a page", self.page.inner_text("#result"))
         begin = page.index(OPENING)
         end = page.index(b"</script>", begin) + len(b"</script>")
         element = page[begin:end]
@@ -555,7 +554,31 @@ class VerificationPageTests(RunningNetwork):
         self.forget()
         self.drop(("statement.html", page))
         self.assertTrue(self.outcome()["holds"])
-        self.assertIn("embedded in a page", self.page.inner_text("#result"))
+
+    def test_all_verifiers_pass_a_saved_statement_and_none_an_edited_one(self):
+        genesis = pathlib.Path(self.genesis).read_bytes()
+
+        def assert_verdict(page, verdict, name=""):
+            report = self.judge(page, verdict == "good", name)
+            self.assertEqual(report["verdict"], verdict, name)
+            self.assertEqual(verify_proofs.Proof(page, genesis).run().verdict, verdict, name)
+
+        # Far from UTC the page's script adds local times, which a browser saves with the page.
+        reader = self.page.context.browser.new_page(timezone_id="Asia/Kolkata")
+        self.addCleanup(reader.close)
+        for language, entry in ("es", self.redemption), ("fr", self.harmful), ("en", self.redemption):
+            page = self.statement(entry, language)
+            reader.goto(f"{self.home}/redemptions/{entry}?lang={language}")
+            self.assertIn("UTC+05:30", reader.content())
+            for saved in page, reader.content().encode():
+                assert_verdict(saved, "good", language)
+            assert_verdict(next(forgeries(page))[1], "invalid", language)
+        for saved in *saved_copies(page), without_checksum(page):
+            assert_verdict(saved, "good")
+        for name, forged in forgeries(page):
+            assert_verdict(forged, "invalid", name)
+        assert_verdict(edited(page, r"\d(\s+kW\b)", r"99\1"), "invalid", "a fact that only the checksum covers")
+        self.assertEqual(self.page.inner_text("#state.state-failed h2"), "The statement does not hold")
 
     def drop(self, *files):
         """Drops files, each a name and its bytes, all at once."""

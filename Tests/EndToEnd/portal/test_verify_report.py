@@ -21,7 +21,6 @@ from harness.browser_reports import choose_file
 from harness.claims import WHOLE_DAY, ClaimNetwork, hours, nairobi
 from harness.forged_reports import unrecorded
 from harness.processes import PATIENCE
-from harness.running_network import REFUSED
 from harness.settings import CHROMIUM, RELEASED, ROOT, SEED
 
 PICTURES = os.environ.get("DREC_SCREENSHOTS", "")
@@ -231,8 +230,8 @@ class ReportPageTests(ClaimNetwork):
     def agree(self, raw):
         """Checks that drec gives a proof the page's verdicts, and returns whether it holds."""
         ours = self.choose(raw, "part.json")
-        theirs = self.json(
-            "verify", self.path("part.json"), "--genesis", str(self.genesis), code=0 if ours["holds"] else REFUSED)
+        theirs = self.verified(self.path("part.json"), "--genesis", str(self.genesis))
+        self.assertEqual(ours["verdict"], theirs["verdict"])
         self.assertEqual(*([line["verdict"] for line in one["steps"]] for one in (ours, theirs)), ours["steps"])
         self.assertEqual(ours["statement"], theirs["statement"])
         return ours["holds"]

@@ -47,7 +47,7 @@ struct NodeReportTests {
     @Test("Where all is well a few lines say so")
     func well() throws {
         let report = try NodeReport(status: Self.status(), operation: Self.operation())
-        #expect(report.failure == nil)
+        #expect(report.failure == nil && !report.needsAttention)
         #expect(
             report.lines == [
                 "all is well",
@@ -90,7 +90,7 @@ struct NodeReportTests {
             ),
         ] {
             #expect(report.lines.first == line)
-            #expect(report.failure == failure)
+            #expect(report.failure == failure && report.needsAttention)
         }
     }
 
@@ -102,6 +102,6 @@ struct NodeReportTests {
         let warned = try NodeReport(status: Self.status(warning: "no blocks are being finalized"))
         #expect(
             warned.headlines.first?.hasPrefix("ATTENTION: no blocks are being finalized.") == true)
-        #expect(warned.failure == nil)
+        #expect(warned.failure == nil && warned.hasTroubles)
     }
 }

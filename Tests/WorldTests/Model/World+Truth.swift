@@ -76,6 +76,10 @@ extension World {
         guard holds else { return }
         let proved = try decoder.decode(Checked.self, from: outcome.output).statement.standingParts
         let shown = (try get("/v1/drecs/\(span)") as Statement).standingParts
+        let faults = ["withdrawn", "frozen", "doubted"]
+        require(
+            outcome.isAccepted != (proved ?? []).contains { faults.contains($0.standing) }, .truth,
+            "a proof's exit code does not follow from its standing", "\(span)")
         require(
             runs(proved) == runs(shown), .truth,
             "a proof gives another verdict than the node",

@@ -4,7 +4,7 @@ import Foundation
 /// The markup and the sentences that a saved statement may have, as regular expressions.
 ///
 /// All three verifiers read `statement-rules.json`. It covers every release's statements, so
-/// wordings are only ever added. The manual's page "Proof format" explains its members.
+/// wordings are only ever added. `Saved-statements.md` explains its members.
 struct StatementRules: Decodable, Sendable {
     struct Place: Decodable, Sendable {
         let path: String

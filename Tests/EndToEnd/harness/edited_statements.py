@@ -1,0 +1,57 @@
+"""Edits of a saved statement that no verifier may pass, and ways of saving it that all must."""
+
+import re
+
+PROOF = r'<script type="application/vnd.*?</script>'
+
+
+def edited(page, pattern, replacement):
+    """The page with the first match outside its proof replaced."""
+    text = page.decode()
+    proof = re.search(PROOF, text)[0]
+    changed = re.sub(pattern, replacement, text.replace(proof, "\0"), count=1, flags=re.S).replace("\0", proof)
+    assert changed != text, pattern
+    return changed.encode()
+
+
+def without_checksum(page):
+    """What a forger would do first, and what earlier releases wrote."""
+    return re.sub(rb'<meta name="drec-checksum"[^>]*>', b"", page)
+
+
+def forgeries(page):
+    """Each edit's name and result. They fit the statements of every release and language."""
+    for name, pattern, replacement in [
+        ("more energy", r'(class="lead">.*?\d)(\s+kWh)', r"\g<1>000\2"),
+        ("less energy", r'(class="lead">.*?)[\d\s]*\d(\s+kWh)', r"\1 1\2"),
+        ("another unit", r'(class="lead">.*?\d\s+)kWh', r"\1MWh"),
+        ("another beneficiary", r'(<article.*?<bdi>)[^<]*', r"\1Other Ltd"),
+        ("another purpose", r"((?:Purpose|Finalidad|Objet)</dt><dd>)", r"\1Not "),
+        ("another country", r"((?:of consumption|de consumo|de consommation|Used in|of use)</dt><dd>)[A-Z][^<\d]*<",
+         r"\1Norway<"),
+        ("another year", r'(class="lead">.*?)20\d\d(\.</p>)', r"\g<1>2019\2"),
+        ("another number", r"(<h1>[^<]*#)", r"\g<1>1"),
+        ("another range", r"(>DREC\d+-\d+-)", r"\g<1>9"),
+        ("another count", r'(<td class="n"[^>]*>)', r"\g<1>9"),
+        ("a row twice", r"<tr><th scope=\"row\".*?</tr>", r"\g<0>\g<0>"),
+        ("another count in the CSV file", r"(%0D%0ADREC[^,]*,)", r"\g<1>9"),
+        ("more energy in the history", r"(<ol class.*?\d)(\s+kWh)", r"\g<1>000\2"),
+        ("more energy in the footer", "</footer>", "<p>In all 237 000 kWh</p></footer>"),
+        ("an added paragraph", "</article>", "<p>Also for Other Ltd</p></article>"),
+        ("a second claim", "<footer>", '<footer><p class="lead">Other Ltd has redeemed it.</p>'),
+        ("a hidden claim", '<p class="lead">', '<p class="lead" hidden>'),
+        ("a claim hidden by its class", '<p class="lead">', '<p class="lead unseen">'),
+        ("a claim in a comment", r'<p class="lead">.*?</p>', r"<!--\g<0>-->"),
+        ("a style", "</head>", "<style>.lead::after{content:'000'}</style></head>"),
+        ("a foreign stylesheet", 'href="/style', 'href="//other.example/style'),
+        ("a script", "</body>", "<script>document.body.append(1)</script></body>"),
+        ("a changed script", '"use strict";', '"use strict"; document.body.append(1);'),
+        ("a handler", "<body", '<body onload="alert(1)"'),
+        ("a picture", "</article>", '<img src="data:,"></article>'),
+    ]:
+        yield name, edited(without_checksum(page), pattern, replacement)
+
+
+def saved_copies(page):
+    """As editors and mail programs store a page."""
+    return [page.replace(b"\n", b"\r\n"), b"\xef\xbb\xbf" + page, b"\n" + page + b"\n\n"]
