@@ -14,7 +14,7 @@ tell_approval() {
 
 tell_invented_plant() {
     local cheat day
-    step "Somebody invents a plant: it gets the allowance of 1 MWh at most, and the rest waits for the auditor"
+    step "Somebody invents a plant: it can ask for 1 MWh at most, and the rest waits for the auditor"
     register --kind developer --name "Mirage Power" --country KEN --new-key "$net/keys/mirage.key" "${initiative[@]}"
     cheat=(--key "$net/keys/mirage.key" --account "$registered")
     say device register --external-id Mirage-1 --capacity-kw 250 --country KEN --commissioned 2020-01-01 \
@@ -23,7 +23,7 @@ tell_invented_plant() {
         echo "device,start,end,wh"
         for day in {10..19}; do echo "Mirage-1,2025-03-$day,2025-03-$((day + 1)),900000"; done
     } >"$work/invented.csv"
-    say readings submit "$work/invented.csv" --quiet "${cheat[@]}"
+    say readings submit "$work/invented.csv" --quiet --declared "${cheat[@]}"
     say document send --to "${auditor[3]}" --subject "Our plant" --devices "$(grep -o 'D[0-9]*$' "$work/mirage")" \
         --note "The papers will follow." "${cheat[@]}"
 }

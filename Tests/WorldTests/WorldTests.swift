@@ -29,7 +29,7 @@ struct WorldTests {
             var run = Run(stage: Stage(driver))
             for seed in seeds {
                 let switches = seed % 4 == 2
-                var story = Story(seed: seed, length: length, rules: switches ? 6 : 10)
+                var story = Story(seed: seed, length: length, rules: switches ? 6 : 11)
                 story.switches = switches
                 story.isLive = [0, 3].contains(seed % 4)
                 if !Self.isOnlyFraud { try run.play(story) }

@@ -21,9 +21,10 @@ class GradeTests(ClaimNetwork):
         super().setUpClass()
         cls.network.run("parameters", "set", "--production", "--approvals-from", "1", *TRIAL_PACE, *cls.initiative)
 
-    def submit_days(self, name, first_day, values):
+    def submit_days(self, name, first_day, values, options=("--declared",)):
         lines = hours(name, f"2026-06-{first_day:02}T00:00Z", values, DAY_MINUTES)
-        self.drec("readings", "submit", self.write("days.csv", "device,start,end,wh\n" + lines), *self.owner)
+        self.drec("readings", "submit", self.write("days.csv", "device,start,end,wh\n" + lines), *options,
+                  *self.owner)
 
     def papers(self, *devices):
         return str(self.json("document", "send", "--to", self.auditor[3], "--subject", "Plants", "--note", "Invoice",
@@ -165,6 +166,15 @@ class GradeTests(ClaimNetwork):
         self.submit_days("roof", 2, [900_000])
         self.assertEqual(self.issued(), {"reviewed": 2_000_000})
 
+    def test_a_first_upload_gets_its_grade_and_a_sale_names_the_lost_approval(self):
+        roof = self.plant("roof", "--capacity-kw", "61")
+        self.submit_days("roof", 1, [200_000], options=())
+        self.drec(*self.approving(roof))
+        self.assertEqual(self.issued(), {"reviewed": 200_000})
+        buyer = self.account("developer")
+        self.drec("device", "sell", roof, "--to", buyer[3], *self.owner, says="An approval does not pass")
+        self.drec("device", "take-over", roof, *buyer, says=("An approval does not pass", "drec document send"))
+
     def test_one_command_approves_several_papers_and_stops_at_a_wrong_number(self):
         plants = [self.plant(name, "--capacity-kw", "250") for name in ("first", "second", "third")]
         for name in ("first", "second", "third"):
@@ -200,7 +210,11 @@ class GradeTests(ClaimNetwork):
                   "--accept-doubts", *self.owner)
         lines = [hours(name, "2026-06-01T00:00Z", [20_000] * 30, DAY_MINUTES) for name in homes]
         lines += [hours(name, "2026-06-01T00:00Z", [900_000] * 30, DAY_MINUTES) for name in ("invented", "twin")]
-        self.drec("readings", "submit", self.write("all.csv", "device,start,end,wh\n" + "".join(lines)), *self.owner)
+        self.drec("readings", "submit", self.write("all.csv", "device,start,end,wh\n" + "".join(lines)), *self.owner,
+                  says="drec issue --all --declared")
+        self.drec("issue", "--all", *self.owner)
+        self.assertEqual(self.issued(), {})
+        self.drec("issue", "--all", "--declared", *self.owner)
         self.assertEqual(self.issued(), {"declared": 1_000_000})
         devices = self.get(f"/v1/devices?owner={self.owner[3]}")["items"]
         self.assertEqual(sum(device.get("waitingWattHours", 0) for device in devices), 65_000_000)
@@ -245,7 +259,9 @@ class GradeTests(ClaimNetwork):
         table = "".join(f"{name},KEN,-1,36.5,0.5,2021-01-05\n" for name in names)
         kits = self.rows("device", "import", self.write("kits.csv", f"name,country,lat,lon,kW,since\n{table}"),
                          *self.owner)["registered"]
-        self.generate("".join(hours(name, "2026-06-01T00:00Z", [1000], DAY_MINUTES) for name in names))
+        lines = "".join(hours(name, "2026-06-01T00:00Z", [1000], DAY_MINUTES) for name in names)
+        self.drec("readings", "submit", self.write("days.csv", "device,start,end,wh\n" + lines), "--declared",
+                  *self.owner)
         recall = self.open_recall(",".join(kit["device"] for kit in kits[::2]))
         self.drec("recall", "confirm", recall, "--yes", *self.operator)
         parts = self.get(f"/v1/recalls?producer={self.owner[3]}")["items"]

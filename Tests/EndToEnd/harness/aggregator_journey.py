@@ -191,7 +191,7 @@ class AggregatorJourney:
         )
 
     def post_payments(self, rows):
-        job = self.send("payments", {"rows": rows}, "clients=yes&wait=yes")
+        job = self.send("payments", {"rows": rows}, "clients=yes")
         result = job["result"]
         assert result["rows"] == result["recorded"] + result["known"] + result["kept"] == len(rows), job
         assert (result["declaredWattHours"], result["withdrawn"], result["ignoredFields"]) == (0, 0, ["amount"])

@@ -214,12 +214,12 @@ def test_energy_can_wait_and_colleagues_cannot_share_an_invoice_number():
     run = story.run
     place = "--capacity-kw 20 --commissioned 2023-01-01 --latitude -1.3 --longitude 36.8"
     run("owner", f"device register --external-id roof --country KEN {place}")
-    for month, option in (3, ""), (4, "--wait"), (5, ""):
+    for month, option in (3, ""), (4, "--declared"), (5, "--wait"):
         start = f"{story.year}-0{month}"
         (story.node.home / "roof.csv").write_text(f"device,start,end,wh\nroof,{start}-01,{start}-05,200000\n")
         for mode in "--dry-run", "--quiet":
             done = run("owner", f"readings submit roof.csv {mode} {option}")
-            assert ("declared" in done.stdout + done.stderr) == (month == 3)
+            assert ("have no approval" in done.stdout + done.stderr) == (month == 4)
     assert story.holdings("owner") == {"active": 200}
     assert story.node.get("/v1/devices/D1")["waitingWattHours"] == 400_000
 

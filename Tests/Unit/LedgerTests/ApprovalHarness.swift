@@ -7,13 +7,14 @@ import Wire
 
 extension LedgerHarness {
     /// A network with production settings. The developer A3 owns D1, D3 and D4, each of 100 kW, and
-    /// D4 has a meter key. A7 and A8 are auditors.
+    /// D4 has a meter key. A7 and A8 are auditors. Owners ask to spend their allowance.
     static func production(_ change: (inout ProtoParameters) -> Void = { _ in }) throws
         -> LedgerHarness
     {
         var parameters = GenesisDocument.newParameters.requiringApprovals(from: Timestamp(1))
         change(&parameters)
         var ledger = try Inhabited.network(parameters: parameters)
+        ledger.usesAllowance = Rules(parameters).spendsAllowanceOnRequest
         for name in ["auditor", "metering"] {
             try ledger.apply(
                 SampleNetwork.registration(name, .auditor), as: 1, by: "initiative", name)
@@ -45,10 +46,12 @@ extension LedgerHarness {
         -> AppliedTransaction
     {
         let owner = submission.transaction.body.account
-        let action = SampleNetwork.mint(
-            submission.index.rawValue, for: owner == party.account ? 0 : owner)
+        var action = ProtoMint()
+        action.evidence = submission.index.rawValue
+        action.owner = owner == party.account ? 0 : owner
+        action.usesAllowance = usesAllowance
         return try apply(
-            action, as: party.account, by: party.keys[0], reads: submission.recorded)
+            .mint(action), as: party.account, by: party.keys[0], reads: submission.recorded)
     }
 
     mutating func withdraw(

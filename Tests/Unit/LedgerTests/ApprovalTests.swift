@@ -31,6 +31,42 @@ struct ApprovalTests {
         try ledger.seal()
     }
 
+    @Test("Only a request of the owner's side spends allowance, on arrival or later")
+    mutating func request() throws {
+        ledger.usesAllowance = false
+        let first = try ledger.submit(march(1...2, of: 1, 400_000))
+        try ledger.replace([(first, [1])], by: march(2...2, of: 1, 300_000))
+        let deferred = try ledger.submit(march(1...1, of: 3, 1_000), deferred: true)
+        try ledger.mint(deferred, by: .developer)
+        expectRefused(.approvalMissing) { try ledger.mint(first, by: .developer) }
+        ledger.usesAllowance = true
+        expectRefused(.approvalMissing) { try ledger.mint(first, by: .buyer) }
+        #expect(try ledger.issued() == [:] && ledger.waiting(1) == 700_000)
+        try ledger.mint(first, by: .developer)
+        try ledger.approve(3...3)
+        try ledger.mint(deferred)
+        #expect(try ledger.issued() == [.declared: 400_000, .reviewed: 1_000])
+        try ledger.seal()
+    }
+
+    @Test("Rules 10 spend allowance unasked, and their waiver lapses with rules 11")
+    func waiver() throws {
+        var ledger = try LedgerHarness.production { $0.rules = 10 }
+        try ledger.submit(march(1...1, of: 1, 1_000))
+        try ledger.perform(.waiveAllowance(.init()), by: .developer)
+        let waiting = try ledger.submit(march(2...2, of: 1, 20_000))
+        expectRefused(.approvalMissing) { try ledger.mint(waiting, by: .developer) }
+        ledger.usesAllowance = true
+        expectRefused(.rulesNotInForce) { try ledger.mint(waiting, by: .developer) }
+        expectRefused(.rulesNotInForce) { try ledger.submit(march(3...3, of: 1, 1)) }
+        var parameters = ledger.execution.context.parameters
+        parameters.rules = 11
+        try ledger.perform(.setParameters(.with { $0.parameters = parameters }), by: .initiative)
+        try ledger.advance(1)
+        try ledger.mint(waiting, by: .developer)
+        #expect(try ledger.issued() == [.declared: 21_000])
+    }
+
     @Test("Accounts share their sponsor's allowance for a year, and keep their own for life")
     func allowances() throws {
         var ledger = try LedgerHarness.production { $0.sponsorAllowanceWh = 500_000 }

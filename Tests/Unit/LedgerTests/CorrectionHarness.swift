@@ -14,6 +14,7 @@ extension LedgerHarness {
         counters: [ProtoCorrectedCounter] = []
     ) throws -> AppliedTransaction {
         var action = ProtoSubmitReads()
+        action.usesAllowance = usesAllowance
         action.counters = counters
         action.replaces = old.map { entry, rows in
             .with {

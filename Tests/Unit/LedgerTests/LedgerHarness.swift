@@ -24,6 +24,8 @@ struct LedgerHarness {
     private var parentTime: Timestamp
     /// Audits each block on sealing.
     var isAudited = true
+    /// Whether owners ask to spend allowance when they submit, replace or mint.
+    var usesAllowance = false
 
     init(
         now: Timestamp = time("2023-06-15T12:00:00Z"),
@@ -189,8 +191,10 @@ struct LedgerHarness {
         _ rows: [ReadRow], as account: UInt64 = Inhabited.developer, by names: String = "developer",
         deferred: Bool = false
     ) throws -> AppliedTransaction {
-        try apply(
-            .submitReads(.with { $0.deferMint = deferred }), as: account, by: names, reads: rows)
+        var action = ProtoSubmitReads()
+        action.deferMint = deferred
+        action.usesAllowance = usesAllowance
+        return try apply(.submitReads(action), as: account, by: names, reads: rows)
     }
 
     /// The refusal that some reads get, or nil where they are accepted.

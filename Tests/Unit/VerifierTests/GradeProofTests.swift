@@ -38,6 +38,33 @@ struct GradeProofTests {
         try chain.remove()
     }
 
+    @Test("A request to spend allowance needs format 11")
+    func allowance() throws {
+        var chain = try ProofChain.graded()
+        var parameters = GenesisDocument.localParameters.requiringApprovals(from: Timestamp(1))
+        parameters.rules = 11
+        let request = Action.submitReads(.with { $0.usesAllowance = true })
+        let steps: [(SampleNetworks.Action, UInt64, String, [ReadRow])] = [
+            (.setParameters(.with { $0.parameters = parameters }), 1, "initiative", []),
+            (Sample.devices(named: ["two"]), 5, "developer", []),
+            (request, 5, "developer", [Sample.history(2, "2022-03-01", 2_000)]),
+        ]
+        for (index, (action, account, name, reads)) in steps.enumerated() {
+            let bytes = chain.network.signed(action, as: account, by: [name], reads: reads)
+            let time = ProofChain.gradedStart + 800 + 10 * UInt64(index)
+            try chain.make([bytes], now: time * 1_000)
+        }
+        let range = try #require(try chain.minted(101, 2022))
+        var file = try chain.prove(range, keepingIn: "grades").file
+        #expect(file.version == .eleventh && chain.report(file.bytes).statement?.grade == .declared)
+        let part = try #require(try chain.proof(of: .energy([range]))).bytes
+        #expect(chain.report(part).statement?.grade == .declared)
+        try chain.keep(part, as: "part with allowance", in: "grades")
+        file.version = .tenth
+        #expect(chain.report(file.bytes).statement == nil)
+        try chain.remove()
+    }
+
     @Test("A grade needs format 9, and format 9 needs a reason")
     func versions() throws {
         let chain = try ProofChain.graded()

@@ -9,7 +9,7 @@ extension WorldTests {
         let exitCodes = try await InProcessDriver.drive { driver in
             let stage = Stage(driver)
             defer { withExtendedLifetime(stage) {} }
-            let folder = try stage.template(rules: 10)
+            let folder = try stage.template(rules: 11)
             return try driver.withNode(in: folder) { port in
                 var options = try FarOptions(
                     World(driver: driver, folder: folder, port: port, seed: 0))

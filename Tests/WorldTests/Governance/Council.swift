@@ -112,6 +112,6 @@ final class Council {
             return "\(plant),\(period),\(300_000 + world.below(20_000))"
         }
         try world.write("days.csv", ["device,start,end,wh"] + rows)
-        try demand("readings submit @days.csv", as: account, key: key)
+        try demand("readings submit @days.csv --declared", as: account, key: key)
     }
 }

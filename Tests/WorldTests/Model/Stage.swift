@@ -122,7 +122,7 @@ final class Stage {
         guard early.text.contains("drec parameters set --rules 10") else {
             throw WorldError("work under old rules does not name the vote: \(early.text)")
         }
-        try demand(world.sign("parameters set --rules 10", as: Cast.initiative))
+        try demand(world.sign("parameters set --rules 11", as: Cast.initiative))
         world.awaitParameters()
     }
 

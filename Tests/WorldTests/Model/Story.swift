@@ -12,7 +12,7 @@ struct Story: Sendable {
     /// The number of actions before the recovery.
     var length = 40
     /// The rules in the network's genesis file. Those that clients work under are voted in first.
-    var rules = 10
+    var rules = 11
     /// Whether the newest rules are voted in midway.
     var switches = false
     /// Whether it takes place during the winter of its readings, and not in hindsight. Only then

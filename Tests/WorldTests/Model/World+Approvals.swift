@@ -141,6 +141,9 @@ extension World {
                 isAsStated, .evidence, "energy has a grade that nobody vouched for",
                 "\(reading.stated) is \(grade ?? "without a pool")")
             if grade == "declared", reading.entry >= approvalsEntry ?? .max {
+                require(
+                    askedAsDeclared.contains(reading.entry), .evidence,
+                    "energy became declared although its owner did not ask", "\(reading.stated)")
                 declared[device.owner, default: 0] += place.wattHours.count
             }
         }

@@ -54,7 +54,7 @@ extension World {
         }
         let successor = try nextDevice(buyer, sold.plant, sold.meter(at: .distantFuture))
         let isAccepted = try run(
-            "device take-over \(sold.id) --external-id \(successor.name)", as: buyer
+            "device take-over \(sold.id) --external-id \(successor.name) --accept-doubts", as: buyer
         ) {
             sold.buyer = nil
             devices.append(successor)
@@ -155,7 +155,7 @@ extension Device {
         device register --external-id \(name) --capacity-kw \(plant.kilowatts) \
         --country \(plant.country) --latitude \(plant.latitude) --longitude \(plant.longitude) \
         --commissioned 2020-01-01 --off-taker School --grid-connection captive \
-        --device-type Rooftop --meter \(meters[0].meter.serial)
+        --device-type Rooftop --accept-doubts --meter \(meters[0].meter.serial)
         """
     }
 }

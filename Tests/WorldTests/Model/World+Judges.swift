@@ -171,6 +171,6 @@ extension World {
 
     /// Votes in the newest rules.
     func switchRules() throws -> Bool {
-        try run("parameters set --rules 10", as: Cast.initiative) { awaitParameters() }
+        try run("parameters set --rules 11", as: Cast.initiative) { awaitParameters() }
     }
 }

@@ -85,7 +85,8 @@ extension World {
             evidence.mintedByEntry == nil && seen.readings.contains { $0.entry == evidence.entry }
         }
         guard let evidence = pick(waiting) else { return false }
-        return try run("issue \(evidence.entry)", as: evidence.account)
+        askedAsDeclared.insert(evidence.entry)
+        return try run("issue \(evidence.entry) --declared", as: evidence.account)
     }
 
     /// Takes each hour from the meter of that hour, since a replaced one may measure another plant.
@@ -196,6 +197,7 @@ extension World {
     func deliver(_ sheet: Sheet, _ options: String, _ delivery: Delivery) throws -> Bool {
         let owner = sheet.device.owner
         var line = "readings submit @reads.csv \(options)"
+        if !options.contains("--defer") { line += " --declared" }
         if !sheet.counters.isEmpty { line += " --kind aggregate --unit Wh" }
         try write("reads.csv", sheet.table)
         let before = seen
@@ -204,6 +206,7 @@ extension World {
         if delivery == .interrupted { try interrupt(line, as: owner) }
         let outcome = try sign(line, as: owner)
         try check(after: outcome)
+        askedAsDeclared.formUnion(before.logSize..<max(before.logSize, seen.logSize))
         checkImport(of: sheet, since: before, outcome)
         require(
             outcome.isAccepted || !isOwed, .recovery,

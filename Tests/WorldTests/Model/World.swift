@@ -89,6 +89,8 @@ final class World {
     var measured: [Reading.ID: Int] = [:]
     /// The first entry whose energy needs an approval.
     var approvalsEntry: Int?
+    /// The entries for which their owner asked to spend allowance.
+    var askedAsDeclared: Set<Int> = []
     /// The accounts that the owner has opened in order to get more allowance.
     var shells: [String] = []
     /// The recalls that a fit second reviewer has set out to confirm.

@@ -14,11 +14,11 @@ extension TestMember {
         clock.advance(seconds: 2)
     }
 
-    /// The owner's roof gives 40 kWh on each of the last days.
+    /// The owner's roof gives 40 kWh on each of the last days, and the owner asks for its allowance.
     func submit(lastDays count: Int) async throws -> String {
         let rows = (1...count).reversed().map { "roof,\(ago($0)),\(ago($0 - 1)),40000\n" }
         try write("device,start,end,wh\n" + rows.joined(), to: "readings.csv")
-        return try await drec("readings submit @readings.csv", as: .owner)
+        return try await drec("readings submit @readings.csv --declared", as: .owner)
     }
 
     /// - Returns: the document's number.
@@ -69,6 +69,41 @@ extension RoutineTests {
             #expect(try await member.balance(of: .owner) == 160)
             #expect(try await member.waitingReasons() == [:])
             #expect(try await owner.text("/my/certificates").contains("Reviewed"))
+        }
+    }
+
+    @Test(arguments: ["command", "browser", "token"])
+    func `energy waits on every way in, until its owner asks`(way: String) async throws {
+        try await TestMember.run { member in
+            try await member.requireApprovals()
+            let owner = try member.user(.owner)
+            let token = try await member.token(.owner)
+            let tables = (1...3).map { TestMember.table(member.ago($0), kilowattHours: 20) }
+            try await member.submit(tables[0])
+            _ = try await member.upload(tables[1])
+            try await member.runUntilIdle()
+            _ = try await token.post("/v1/acting/A2/readings", tables[2])
+            try await member.runUntilIdle()
+            try await member.drec("issue --all", as: .owner)
+            try await owner.post("/my", ["do": "readings-issue"])
+            #expect(try await member.issued() == [:])
+            #expect(try await member.waiting() == 60_000)
+
+            var form = ["do": "readings-issue", "declared": "yes"]
+            #expect(try await owner.text("/my").contains("Issue as Declared"))
+            #expect(try await owner.post("/my", form).text.contains("Up to 50 kWh"))
+            #expect(try await member.issued() == [:])
+            form["sure"] = "yes"
+            switch way {
+            case "command": try await member.drec("issue --all --declared", as: .owner)
+            case "browser": try await owner.post("/my", form)
+            default:
+                _ = try await token.post("/v1/acting/A2/readings-issue", json: ["declared": true])
+            }
+            #expect(try await member.issued() == ["declared": 40_000])
+            let papers = try await member.sendPapers()
+            try await member.drec("review approve \(papers) --from \(member.ago(9))", as: .auditor)
+            #expect(try await member.issued() == ["declared": 40_000, "reviewed": 20_000])
         }
     }
 

@@ -57,6 +57,7 @@ private final class PreviewStory {
             }
         }
         try member.write("device,start,end,wh\n" + rows.joined(), to: "readings.csv")
+        let options = options + (seed % 4 == 0 ? "" : " --declared")
         let preview = try await result(of: "--dry-run " + options)
         let actual = try await result(of: options)
         #expect(
