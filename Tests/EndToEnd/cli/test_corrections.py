@@ -34,7 +34,7 @@ class Corrections(RunningNetwork):
         self.roof = self.rows(
             "device", "register", "--external-id", "ROOF", "--capacity-kw", "100", "--country", "USA",
             "--commissioned", "2020-01-01", "--latitude", "40", "--longitude", "-74", "--meter", f"SN-{self.account}",
-            *self.owner)["registered"][0]["device"]
+            "--accept-doubts", *self.owner)["registered"][0]["device"]
 
     def submit(self, text, *more, code=0):
         kind = ["--kind", "aggregate"] if text.startswith(COUNTERS) else []

@@ -46,13 +46,45 @@ class DeviceTests(RunningNetwork):
 
     def test_a_device_that_options_tell_is_in_no_line(self):
         register = ["device", "register", "--external-id", "alone", "--capacity-kw", "20",
-                    "--commissioned", "2021-03-01", "--latitude", "1", "--longitude", "1"]
+                    "--commissioned", "2021-03-01", "--latitude", "1", "--longitude", "37"]
         told = self.drec(*register, "--country", "KEN", "--technology", "TC160", *self.developer,
                          code=REFUSED, says=("alone: The technology code", "(refusal 305)")).stdout
         told += self.drec(*register, "--country", "KEN", *self.developer).stdout
         told += self.drec(*register, "--country", "KEN", *self.developer, says="registered").stdout
         self.assertRegex(told, r"(?m)^alone  D\d+$")
         self.assertNotIn("line", told)
+
+    def test_no_command_makes_a_second_device_of_a_plant_unless_doubts_are_accepted(self):
+        (_, seller), (account, buyer) = self.register("developer"), self.register("developer")
+        place = ["--country", "KEN", "--commissioned", "2022-02-02", "--latitude", "0.77", "--longitude", "37.77"]
+
+        def register(name, size, *options, code=0):
+            rows = self.rows("device", "register", "--external-id", name, "--capacity-kw", size, *place, *options,
+                             code=code)
+            return rows["refused"][0]["reason"] if code else rows["registered"][0]["device"]
+
+        def table(*rows):
+            lines = "".join(f"{name},{size},KEN,2022-02-02,0.77,37.77\n" for name, size in rows)
+            return ["device", "import", self.write("twins.csv", "name,kW,country,since,lat,lon\n" + lines), *seller]
+
+        first, other = register("first", "100", *seller), register("other", "90", *seller)
+        self.assertIn(f"{first} of", register("again", "100", *seller, code=REFUSED))
+        doubt = {"code": REFUSED, "says": (f"{first} of", "--accept-doubts")}
+        self.drec("device", "update", other, "--capacity-kw", "100", *seller, **doubt)
+        self.drec(*table(("other", 100)), "--update", **doubt)
+        self.drec(*table(("first", 100), ("again", 100)), **doubt)
+        self.drec(*table(("east", 80), ("west", 80)), code=REFUSED, says="Line 2 has the same place")
+        for name in "pump-1", "pump-2":
+            register(name, "5", *seller)
+        sizes = [device["capacityWatts"] for device in self.json("device", "list", "--owner", seller[3])["items"]]
+        self.assertEqual(sorted(sizes), [5_000, 5_000, 80_000, 90_000, 100_000])
+
+        self.drec("device", "sell", first, "--to", account, *seller)
+        own = register("own", "100", "--accept-doubts", *buyer)
+        self.drec("device", "take-over", first, *buyer, code=REFUSED, says=(f"{own} of", "--accept-doubts"))
+        self.drec("device", "close", own, *buyer)
+        self.drec("device", "take-over", first, *buyer)
+        self.drec("device", "update", other, "--capacity-kw", "100", "--accept-doubts", *seller)
 
     def test_a_small_device_is_placed_coarsely(self):
         device = self.device(self.developer, "small")

@@ -339,7 +339,7 @@ class BusyNodeTests(RunningNetwork):
         columns = ("externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
                    "commissioningDate\n")
         devices = self.write("busy devices.csv", columns + "".join(
-            f"busy {n},-1.2,36.8,KEN,ES100,TC120,20,2021-03-01\n" for n in range(3)))
+            f"busy {n},-1.2{n},36.8,KEN,ES100,TC120,20,2021-03-01\n" for n in range(3)))
         reads = self.write("busy reads.csv", CarryTests.HEADER + "".join(
             f"busy {n},2022-05-01T06:00:00Z,2022-05-01T16:00:00Z,1000\n" for n in range(3)))
         told = []

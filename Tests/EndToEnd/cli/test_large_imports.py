@@ -237,16 +237,17 @@ class DeviceBatchTests(RunningNetwork):
 
     def test_a_batch_that_is_looked_up_ahead_sees_the_one_before(self):
         """The second batch begins with a name of the first, or with a plant like one of the first."""
-        for prefix, last, counts in (("a", "a0", (5_000, 1)), ("b", "b-last", (5_001, 0))):
+        for prefix, last, counts in (("a", "a0", (5_000, 1)), ("b", "b-last", (5_000, 0))):
             capacity = 11 if prefix == "a" else 12
             rows = [f"{prefix}{number},-1.2,36.8,KEN,ES100,TC120,{5 if number else capacity},2021-03-01\n"
                     for number in range(5_000)]
             rows.append(f"{last},-1.2,36.8,KEN,ES100,TC120,{capacity},2021-03-01\n")
             file = self.write("devices.csv", HEADER + "".join(rows))
-            summary = self.rows("device", "import", file, *self.developer)["summary"][0]
+            code = REFUSED if prefix == "b" else 0
+            summary = self.rows("device", "import", file, *self.developer, code=code)["summary"][0]
             self.assertEqual((summary["result"]["recorded"], summary["result"]["known"]), counts)
         # Registering so many devices is slow, so their readings are tested here too.
-        self.check_that_scattered_devices_are_sorted([f"a{number}" for number in range(5_000)] + ["b0", "b-last"])
+        self.check_that_scattered_devices_are_sorted([f"a{number}" for number in range(5_000)] + ["b0", "b1"])
 
     def check_that_scattered_devices_are_sorted(self, names):
         scattered = random.Random(1).sample(names, len(names))

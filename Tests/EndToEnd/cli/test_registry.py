@@ -49,7 +49,8 @@ class RegistryTests(RunningNetwork):
         names = ("-7 north", "South")
         owned = self.write("devices.csv", COLUMNS + "".join(
             f"{name},-1.15,36.96,KEN,ES100,TC120,250,2021-01-15,true,School\n" for name in names))
-        ids = [row["device"] for row in self.rows("device", "import", owned, *self.developer)["registered"]]
+        ids = [row["device"] for row in self.rows("device", "import", owned, "--accept-doubts",
+                                                  *self.developer)["registered"]]
         text = "device,start,end,wh\n"
         for day in range(1, 6):
             for name in names:

@@ -28,7 +28,7 @@ class CutDownloadTests(RunningNetwork):
             file.write(columns + "".join(
                 f"roof {number},-1.2,36.8,KEN,ES100,TC120,20,2021-03-01\n"
                 for number in range(DEVICES)))
-        cls.network.run("device", "import", cls.path("devices.csv"), *cls.developer)
+        cls.network.run("device", "import", cls.path("devices.csv"), "--accept-doubts", *cls.developer)
 
     def ask(self, version="1.1"):
         """Asks for all devices and reads nothing, through a buffer that holds little."""

@@ -27,11 +27,11 @@ class EventTests(RunningNetwork):
         cls.network.run(
             "device", "register", "--external-id", name, "--capacity-kw", "200", "--country",
             "KEN", "--commissioned", "2020-01-01", "--latitude", "-1.25", "--longitude", "36.75",
-            *cls.developer)
+            "--accept-doubts", *cls.developer)
         day = datetime.date.today() - datetime.timedelta(days=3)
         with open(cls.path(f"{name}.csv"), "w", encoding="utf-8") as file:
             file.write(f"device,start,end,wh\n{name},{day}T00:00:00Z,{day}T12:00:00Z,50400\n")
-        cls.network.run("readings", "submit", cls.path(f"{name}.csv"), "--quiet", *cls.developer)
+        cls.network.run("readings", "submit", cls.path(f"{name}.csv"), "--quiet", "--declared", *cls.developer)
         return day.year
 
     def all_ids(self, query=""):

@@ -163,7 +163,7 @@ class NetworkTests(Losses, NetworkTestCase):
             self.network.drec(
                 "device", "register", "--external-id", f"ROOF-{number}", "--capacity-kw", "5",
                 "--country", "KEN", "--commissioned", "2020-01-01", "--latitude", "-1.25",
-                "--longitude", "36.75", "--key", key, "--account", account, node=far)
+                "--longitude", "36.75", "--accept-doubts", "--key", key, "--account", account, node=far)
         for link in links:
             link.delay = 0
         self.ledger.audit(self)

@@ -28,7 +28,7 @@ class OpenAPIConformance(RunningNetwork):
         day = datetime.date.today() - datetime.timedelta(days=3)
         with open(cls.path("reads.csv"), "w", encoding="utf-8") as file:
             file.write(f"device,start,end,wh\nROOF,{day}T00:00:00Z,{day}T12:00:00Z,500400\n")
-        cls.network.run("readings", "submit", cls.path("reads.csv"), "--quiet", *cls.developer)
+        cls.network.run("readings", "submit", cls.path("reads.csv"), "--quiet", "--declared", *cls.developer)
         series = f"DREC101-{day.year}"
         cls.network.run("transfer", f"{series}-1..20", "--to", "A3", *cls.developer)
         cls.network.run("write-off", f"{series}-30", "--reason", "voluntary", *cls.developer)

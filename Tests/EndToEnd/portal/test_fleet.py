@@ -121,7 +121,7 @@ class FleetTests(PortalNetwork):
         self.report(people[1], "West", 1, "2023-03-01")
 
         change = {"do": "change", "latitude": "0,52", "longitude": "35.27", "commissioningDate": "2021-06-01"}
-        self.assertIn("outside the device", agent.ask("POST", f"/my/devices/{east}", {**change, "latitude": "52"})[2])
+        self.assertIn("outside the country", agent.ask("POST", f"/my/devices/{east}", {**change, "latitude": "52"})[2])
         self.assertEqual(agent.ask("POST", f"/my/devices/{east}", change)[0], 200)
         record = self.json("show", east)
         self.assertEqual(

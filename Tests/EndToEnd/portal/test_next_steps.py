@@ -98,7 +98,6 @@ def upload(owner, lines):
 
 
 def record(owner, network):
-    """Returns the kWh that the allowance has covered."""
     owner.take_next_step()
     plants = enumerate({**PLANTS, "Too large": 319}.items())
     rows = [f"{name},IDN,-2.5{index}12,140.7,{kw},2022-01-01,Pier {index},SN-{index}" for index, (name, kw) in plants]
@@ -111,13 +110,11 @@ def record(owner, network):
     days = [network.today - datetime.timedelta(ago + 2) for ago in range(DAYS)]
     rows = [f"{name},{day},Asia/Jayapura,{3 * size}" for name, size in PLANTS.items() for day in days]
     upload(owner, ["device,date,timezone,Generation (kWh)", *rows])
-    declared = int(re.match(r"\d+", owner.page.inner_text("p.number"))[0])
     owner.press(".confirmation")
-    owner.awaits(f"{declared} kWh are issued")
+    owner.awaits(f"0 kWh are issued, and {RECORDED:,} kWh wait")
     owner.press()
-    assert owner.figures() == [RECORDED, RECORDED - declared, declared, declared]
+    assert owner.figures() == [RECORDED, RECORDED, 0, 0]
     owner.look_in_each_language("waiting")
-    return declared
 
 
 def send_papers(owner):
@@ -189,9 +186,9 @@ def test_from_applying_to_earnings(network, browser):
     member, auditor, buyer = (joined(browser, network, kind) for kind in ("member", "auditor", "buyer"))
     owner = NewUser(browser, network)
     apply(owner, member)
-    declared = record(owner, network)
+    record(owner, network)
     send_papers(owner)
-    approve(auditor, RECORDED - declared)
+    approve(auditor, RECORDED)
     owner.page.reload()
     assert owner.figures() == [RECORDED, 0, RECORDED, RECORDED]
     sell(owner, buyer)

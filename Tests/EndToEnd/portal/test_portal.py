@@ -187,7 +187,13 @@ class PortalGuardTests(PortalNetwork):
         self.assertIn("Is that right?", text)
         self.assertNotIn("--", re.sub(r"<!--.*?-->", "", text.split("<main")[1]))
         values.update(latitude="59.9", longitude="10.7")
-        self.assertIn("is registered", ann.ask("POST", "/my/devices", values)[2])
+        count = len(self.json("device", "list")["items"])
+        self.assertIn("<dd>Norway</dd>", ann.ask("POST", "/my/devices", values)[2])
+        self.assertIn('value="swap-1"', ann.ask("POST", "/my/devices", {**values, "do": "edit"})[2])
+        self.assertEqual(len(self.json("device", "list")["items"]), count)
+        self.assertIn("is registered", ann.ask("POST", "/my/devices", {**values, "sure": "yes"})[2])
+        twin = {**values, "externalId": "swap-2", "sure": "yes"}
+        self.assertIn("has the same place", ann.ask("POST", "/my/devices", twin)[2])
         device = self.json("device", "list")["items"][-1]
         self.assertEqual((device["country"], device["channel"]), ("NOR", "web"))
         # What the ledger says no to stands in the form, and the form is as it was.
@@ -237,6 +243,9 @@ class PortalWalkTests(PortalWalk):
                   deviceDescription="Rooftop Solar", offTaker="Health Facility",
                   gridInterconnection="true")
         page.click("main button:has-text('Register')")
+        page.wait_for_selector("text=Nothing is recorded yet")
+        self.look(page)
+        page.click("main button:has-text('Yes, register it')")
         page.wait_for_selector("text=is registered")
         self.assertIn(device, page.inner_text("#devices"))
         self.look(page)

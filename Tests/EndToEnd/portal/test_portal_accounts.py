@@ -136,7 +136,7 @@ class PortalAccountTests(PortalNetwork):
         device = {
             "externalId": "BARN", "countryCode": "UGA", "latitude": "0.35", "longitude": "32.58",
             "capacity": "5", "commissioningDate": "2022-01-01", "deviceDescription": "Rooftop Solar",
-            "offTaker": "Agriculture", "gridInterconnection": "false"}
+            "offTaker": "Agriculture", "gridInterconnection": "false", "sure": "yes"}
         self.assertIn("is registered", agent.ask("POST", "/my/devices", device)[2])
         # A form that was opened before somebody went back to the own account, in another tab.
         mark = re.search(r'name="for" value="([^"]+)"', agent.ask("GET", "/my/devices")[2]).group(1)
