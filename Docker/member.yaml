@@ -34,7 +34,7 @@ services:
       # Its container has ports of its own, and the health check asks the usual one.
       DREC_NODE_PUBLIC_PORT: "8080"
       DREC_NODE_MEMBER_PORT: "8081"
-    volumes: ["/srv/drec:/var/lib/drec"]
+    volumes: ["/srv/drec:/var/lib/drec", "/backup/.erasures:/backup/.erasures"]
     ports: ["7600:7600", "127.0.0.1:8093:8083"]
 
   observer:
@@ -47,6 +47,6 @@ services:
       # Only this machine reaches the ports below. Its proxy appears with an address that Docker chooses.
       DREC_NODE_LIMITS_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
       DREC_NODE_LIMITS_CLIENT_HEADER: X-Forwarded-For
-    volumes: ["/srv/drec-observer:/var/lib/drec"]
+    volumes: ["/srv/drec-observer:/var/lib/drec", "/backup-observer/.erasures:/backup-observer/.erasures"]
     # None has TLS: put a proxy in front of the first three. The last has the metrics, for Prometheus.
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:8081:8081", "127.0.0.1:8082:8082", "127.0.0.1:8083:8083"]

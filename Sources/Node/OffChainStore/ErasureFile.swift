@@ -12,7 +12,7 @@ package struct ErasureFile: Sendable {
     /// Nil if the file is not there.
     package private(set) var size: Int?
     /// Whether the last line is incomplete, as it is while another process writes it.
-    private var isCutOff: Bool = false
+    private(set) var isCutOff: Bool = false
     private let path: String
 
     /// Its name in a node's directory, in a backup, and in the folder beside the backups.

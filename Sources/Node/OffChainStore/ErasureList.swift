@@ -28,7 +28,7 @@ package final class ErasureList: Sendable {
         self.path = path
         self.copies = copies
         let own: ErasureFile = .init(reading: path)
-        let isWhole: Bool = own.size != nil && !own.isDamaged
+        let isWhole: Bool = own.size != nil && !own.isDamaged && !own.isCutOff
         add(own.entries + (isWhole ? [] : copies().flatMap { ErasureFile(reading: $0).entries }))
     }
 

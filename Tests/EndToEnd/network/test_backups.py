@@ -54,9 +54,62 @@ class BackupTests(PortalNetwork):
             )
         self.assertEqual([path for path in (backup, *files.values(), *keys) if path.stat().st_mode & 0o077], [])
 
+    def stopped_node(self, name):
+        """A copy of the node, and the command that backs it up."""
+        keys, node = self.path(f"{name} keys"), pathlib.Path(self.path(name))
+        self.drec("node", "restore", str(self.back_up(f"{name} source/copy", "--keys", keys)), "--keys", keys,
+                  "--to", str(node))
+        return node, lambda backup, *options, **expected: self.drec(
+            "node", "backup", self.path(backup), "--config", str(node / "node.json"), *options, **expected)
+
+    def test_a_backup_succeeds_only_if_the_present_keys_are_saved(self):
+        node, back_up = self.stopped_node("young")
+        (node / "last-backup.json").unlink()
+        keys = pathlib.Path(self.path("first keys"))
+
+        def has_succeeded():
+            last = json.loads((node / "last-backup.json").read_text())
+            return "success" in last and not last["problems"]
+
+        back_up("k/first", code=FAILED, says="--keys")
+        self.assertFalse(has_succeeded())
+        back_up("k/first", "--keys", str(keys))
+        self.assertTrue(has_succeeded())
+        keys.rename(self.path("in the safe"))
+        back_up("k/with the keys away")
+        (node / "portal/portal.key").write_bytes(os.urandom(32))
+        back_up("k/new secret", "--keep", "1", code=FAILED, says="portal/portal.key")
+        self.assertFalse(has_succeeded())
+        self.drec("node", "restore", self.path("k/first"), "--keys", self.path("in the safe"))
+        back_up("k/new secret", "--keys", str(keys))
+        next(keys.glob("*-vote.key")).write_text("rot")
+        back_up("k/rotten key", code=FAILED, says="keys/vote.key")
+
+    def test_any_damaged_file_is_left_out_and_comes_from_the_last_good_backup(self):
+        node, back_up = self.stopped_node("failing")
+        keys = ("--keys", self.path("failing keys"))
+        back_up("d/good", *keys)
+        good = json.loads(pathlib.Path(self.path("d/good/backup.json")).read_text())
+        everything = {file["path"] for file in good["files"]}
+        # A start leaves this copy.
+        shutil.copy(node / "node.json", node / "node.json.started")
+        names = ["chain.sqlite", "registry.sqlite", "documents.sqlite", "portal/portal.sqlite", "genesis.json",
+                 "node.json", "keys/vote.key", "portal/portal.key"]
+        for number, name in enumerate(names):
+            with self.subTest(name):
+                whole = (node / name).read_bytes()
+                (node / name).write_bytes(whole[:4_096].ljust(len(whole), b"U") if ".sqlite" in name else b"rot")
+                back_up(f"d/{number}", *keys, "--keep", "1", code=FAILED, says=f"{name} is damaged")
+                (node / name).write_bytes(whole)
+                backup, restored = pathlib.Path(self.path(f"d/{number}")), pathlib.Path(self.path(f"r/{number}"))
+                self.assertEqual({path for path in everything - {name} if not (backup / path).exists()}, set())
+                self.drec("node", "restore", str(backup), *keys, "--to", str(restored), says=name)
+                self.assertEqual({path for path in everything | {name} if not (restored / path).exists()}, set())
+        self.drec("node", "inspect", "--config", self.path("r/0/node.json"), "--replay")
+
     def test_only_the_oldest_backups_of_this_node_are_deleted(self):
         os.mkdir(self.path("daily"))
-        recent = self.back_up("daily/recent")
+        recent = self.back_up("daily/recent", "--keys", self.path("daily keys"))
         manifest = json.loads((recent / "backup.json").read_text())
         changes = {
             "the oldest": {},
@@ -71,7 +124,8 @@ class BackupTests(PortalNetwork):
             (copy / "backup.json").write_text(json.dumps({**manifest, "time": "2020-01-01T00:00:00Z", **change}))
         (recent.parent / "with a note/note.txt").write_text("Keep this")
         self.back_up("daily/new", "--keep", "2")
-        self.assertEqual(set(os.listdir(recent.parent)), {"new", "recent", *changes} - {"the oldest", "dated ahead"})
+        kept = {".erasures", "new", "recent", *changes} - {"the oldest", "dated ahead"}
+        self.assertEqual(set(os.listdir(recent.parent)), kept)
         self.drec("node", "backup", self.path("none"), "--config", self.config, "--keep", "0", code=USAGE)
 
     def test_wrong_directories_are_refused(self):

@@ -57,7 +57,8 @@ def prometheus(site):
 @pytest.mark.skipif(not shutil.which("prometheus"), reason="there is no Prometheus")
 def test_mail_a_source_a_lost_key_and_an_old_backup_raise_alerts(site):
     folder = pathlib.Path(site.node.directory)
-    site.drec("node", "backup", f"{site.folder}/monday", "--config", site.node.configuration)
+    settings = ("--config", site.node.configuration)
+    site.drec("node", "backup", f"{site.folder}/monday", *settings, "--keys", f"{site.folder}/keys")
     table = pathlib.Path(site.folder, "partner.csv")
     table.write_text(site.new_readings(2))
     site.drec("node", "source", "add", "partner", "--config", site.node.configuration, *site.ledger.developer,
@@ -82,7 +83,9 @@ def test_mail_a_source_a_lost_key_and_an_old_backup_raise_alerts(site):
             assert words in status
         expected = {"DrecMailFails", "DrecSourceFails", "DrecFileDamaged", "DrecBackupMissing"}
         poll(alerts, lambda: expected <= alerts())
-        site.drec("node", "backup", f"{site.folder}/friday", "--config", site.node.configuration)
+        # The node has made a new portal.key, which is not saved yet.
+        site.drec("node", "backup", f"{site.folder}/friday", *settings, code=2)
+        site.drec("node", "backup", f"{site.folder}/friday", *settings, "--keys", f"{site.folder}/keys")
         (folder / "files.json").unlink()
         poll(alerts, lambda: expected & alerts() == {"DrecMailFails", "DrecSourceFails"})
     # A backup under a wrong clock must not end the warnings for years.
@@ -122,23 +125,6 @@ def test_a_damaged_portal_is_named_and_the_backup_still_saves_the_chain(site):
     site.drec("node", "restore", backup, code=2)
     assert "left out" in site.drec("node", "restore", backup, "--keys", keys, "--to", f"{site.folder}/new").stderr
     site.drec("node", "inspect", "--config", f"{site.folder}/new/node.json")
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["chain.sqlite", "registry.sqlite"])
-def test_a_backup_that_could_not_be_restored_names_the_damaged_file_and_saves_nothing(site, name):
-    site.node.stop()
-    path = f"{site.node.directory}/{name}"
-    with contextlib.closing(sqlite3.connect(path)) as database:
-        [(page,)] = database.execute("SELECT min(rootpage) FROM sqlite_master WHERE type = 'table' AND rootpage > 1")
-        [(size,)] = database.execute("PRAGMA page_size")
-    with open(path, "r+b") as file:
-        file.seek((page - 1) * size)
-        file.write(bytes(size))
-    backup = pathlib.Path(site.folder, "monday")
-    said = site.drec("node", "backup", str(backup), "--config", site.node.configuration, code=2)
-    assert f"{name} is damaged" in said.stderr
-    assert not backup.exists()
 
 
 @pytest.mark.slow

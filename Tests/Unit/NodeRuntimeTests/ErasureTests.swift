@@ -70,8 +70,13 @@ extension NodeSuites {
             try await Self.erase(profile.root, at: network["south"], in: sample.network)
             let present = members.filter { $0 != "west" }
             #expect(try await Self.all(present, of: network, have: profile.root, false))
+            // A restored node has obeyed the order by the time that it shows anything.
+            let marker = try network.directory(of: "west").path + "/restored"
+            try Data().write(to: URL(filePath: marker))
             try await network.start("west")
-            #expect(try await Self.all(["west"], of: network, have: profile.root, false))
+            try await network["west"].gateway.awaitErasures()
+            #expect(try await network["west"].profiles.profile(root: profile.root) == nil)
+            #expect(!FileManager.default.fileExists(atPath: marker))
             // And nowhere does it come back.
             for name in members {
                 let refused = await gatewayError {

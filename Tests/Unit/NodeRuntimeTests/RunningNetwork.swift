@@ -89,7 +89,8 @@ final class RunningNetwork: Sendable {
                 DRECNode.Authority(
                     voteKey: voteKey, safety: $0, word: mayResume ? ResumeConfirmation() : nil)
             }, peers: peers, logKey: isObserver ? nil : key("\(name) log"),
-            checkpointFile: directory.path + "/checkpoint", audience: audience, version: "test",
+            checkpointFile: directory.path + "/checkpoint",
+            restoreMarker: directory.path + "/restored", audience: audience, version: "test",
             limits: limits,
             environment: .standing(clock), logger: logger)
         let peering = try #require(node.peering)

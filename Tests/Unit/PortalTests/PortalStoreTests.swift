@@ -4,6 +4,7 @@ import Foundation
 import GRDB
 import Intake
 import Primitives
+import Synchronization
 import Testing
 
 @testable import PortalCore
@@ -34,6 +35,42 @@ struct PortalStoreTests {
         let key = try key(byte)
         try await store.add(.init(id: [byte], key: key, name: "Jane", ends: 1_000))
         return try await store.join(newcomer(login, key), invitation: [byte], at: 10)
+    }
+
+    @Test("An older file repeats an erasure once, and the file that made it never does")
+    func erasures() async throws {
+        let listed = Mutex<[String]>([])
+        @Sendable func addresses(_ store: PortalStore) async throws -> [String?] {
+            try await store.read("SELECT address FROM mailbox ORDER BY address") {
+                [$0[0] as String?]
+            }
+            .flatMap(\.self)
+        }
+        func fill(_ store: PortalStore) async throws {
+            _ = try await join(store, "jane", 1)
+            _ = try await join(store, "john", 2)
+            try await store.write("UPDATE mailbox SET address = 'old@example.org'")
+        }
+        try await withStore { store in
+            try store.listErasures { new in listed.withLock { $0 += new } }
+            try await fill(store)
+            try await store.forget(key(2).publicKey)
+            try await store.write("DELETE FROM mailbox WHERE public_key = \(key(2).publicKey)")
+            try await store.write("UPDATE mailbox SET address = 'new@example.org'")
+            #expect(try await !store.repeatErasures(listed.withLock { $0 }, files: [:]))
+            #expect(try await addresses(store) == ["new@example.org"])
+        }
+        // The entries without a row prove that each rule's statements fit the tables.
+        let entries = listed.withLock { $0 } + ErasureRule.all.map { "\($0.kind) nothing 0" }
+        try await withStore { older in
+            try await fill(older)
+            #expect(try await older.repeatErasures(entries, files: [:]))
+            #expect(try await older.person(login: "john") == nil)
+            #expect(try await older.person(login: "jane") != nil)
+            #expect(try await addresses(older) == [nil])
+            try await older.write("UPDATE mailbox SET address = 'old@example.org'")
+            #expect(try await !older.repeatErasures(entries, files: [:]))
+        }
     }
 
     @Test("An invitation is taken up once, in time, with a login that is free")

@@ -32,7 +32,7 @@ struct BackupManifest: Codable {
     let time: String
     let network: String
     let height: UInt64
-    let authorities: Int
+    var authorities: Int
     let files: [File]
     /// These are kept apart.
     let keys: [File]

@@ -37,6 +37,10 @@ enum DatabaseCopy {
         return (try? run(sql, on: path)).flatMap { Digest(hex: $0) }
     }
 
+    static func height(ofChain path: String) -> UInt64 {
+        (try? run("SELECT max(height) FROM block", on: path)).flatMap { UInt64($0) } ?? 0
+    }
+
     private static func copy(_ source: String, to target: String) throws {
         let file = try BackupFile.create(target)
         if source.hasSuffix("/documents.sqlite") {

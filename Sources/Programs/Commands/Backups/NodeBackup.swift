@@ -94,11 +94,12 @@ struct NodeBackup {
     private mutating func checkChain() throws -> ChainSummary {
         let path: String = NodeFiles.chain(target)
         let stored: Digest? = DatabaseCopy.network(ofChain: path)
-        guard files["genesis.json"] != nil else { return ChainSummary(network: stored) }
+        let alone: ChainSummary = .init(network: stored, height: DatabaseCopy.height(ofChain: path))
+        guard files["genesis.json"] != nil else { return alone }
         let genesis: GenesisDocument = try GenesisFile.load("\(target)/genesis.json")
         if let stored, stored != genesis.hash {
             leaveOut("genesis.json", setting: "genesis", because: "the chain is of another network")
-            return ChainSummary(network: stored)
+            return alone
         }
         var summary: ChainSummary = .init(
             network: genesis.hash, authorities: genesis.authorities.count)
@@ -172,9 +173,11 @@ struct NodeBackup {
     private mutating func copyDatabase(_ path: String) throws {
         if let fault = try DatabaseCopy.make(of: "\(data)/\(path)", at: "\(target)/\(path)") {
             leaveOut(path, because: fault)
-        } else {
-            databases.append(path)
+            return
         }
+        databases.append(path)
+        // The file that the node has made in its place must not displace the older backups.
+        if FileWatch.wasLost(path, in: data) { problems.append("\(path) was lost and made anew") }
     }
 
     private mutating func copySettings() throws {

@@ -24,7 +24,13 @@ struct NodeRestore {
     }
 
     /// The backup that describes the restored chain.
-    var chain: BackupManifest { origins["chain.sqlite"] ?? origins["genesis.json"] ?? manifest }
+    var chain: BackupManifest {
+        var chain: BackupManifest = origins["chain.sqlite"] ?? manifest
+        // Without its genesis file, a backup could not count the authorities.
+        chain.authorities = origins["genesis.json"]?.authorities ?? chain.authorities
+        return chain
+    }
+
     /// The backup whose portal was restored, if any.
     var portal: BackupManifest? { manifest.hasPortal ? manifest : origins["portal/portal.sqlite"] }
 
@@ -67,7 +73,7 @@ struct NodeRestore {
     private mutating func fillGaps() throws {
         guard let gaps = manifest.missing else { return }
         let keys: Set<String> = Set(manifest.keys.map(\.sha256))
-        let earlier: [(path: String, manifest: BackupManifest)] = Self.children(of: parent)
+        let earlier: [(path: String, manifest: BackupManifest)] = children(of: parent)
             .compactMap { path in (try? BackupManifest.load(from: path)).map { (path, $0) } }
             .filter { _, other in
                 other.network == manifest.network && other.time <= manifest.time
@@ -116,9 +122,15 @@ struct NodeRestore {
 
     // MARK: Erasures
 
-    private static func children(of folder: String) -> [String] {
-        ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
-            .map { "\(folder)/\($0)" }
+    /// The entries of a directory, except other users', which could be planted in a shared one.
+    private func children(of folder: String) -> [String] {
+        func owner(_ path: String) -> uid_t? {
+            var status: stat = .init()
+            return lstat(path, &status) == 0 ? status.st_uid : nil
+        }
+        let trusted: Set<uid_t?> = [geteuid(), owner(backup), owner(folder)]
+        return ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+            .map { "\(folder)/\($0)" }.filter { trusted.contains(owner($0)) }
     }
 
     /// Merges every list within reach: beside the backups, in newer backups, in the node's former
@@ -128,7 +140,7 @@ struct NodeRestore {
         let beside: String = URL(filePath: directory).deletingLastPathComponent().path
         let current: [String] = ([parent] + (manifest.folders ?? [])).filter { $0 != directory }
             .flatMap { [$0, "\($0)/\(ErasureFile.folderName)"] }
-        let folders: [String] = current + Self.children(of: parent) + Self.children(of: beside)
+        let folders: [String] = current + children(of: parent) + children(of: beside)
         var entries: [String] = []
         var hasCurrentList: Bool = false
         for folder in Set(folders).sorted() {

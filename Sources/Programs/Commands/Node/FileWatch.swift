@@ -55,6 +55,11 @@ actor FileWatch {
         }
     }
 
+    /// Whether a file was found missing lately, and the operator has not dealt with that.
+    static func wasLost(_ name: String, in data: String) -> Bool {
+        stored(in: data)?.missing[name] != nil
+    }
+
     /// Whether a node has a file, or had it and has not replaced it.
     static func expects(_ name: String, in data: String) -> Bool {
         guard !FileManager.default.fileExists(atPath: "\(data)/\(name)") else { return true }
