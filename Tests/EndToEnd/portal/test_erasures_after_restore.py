@@ -6,7 +6,7 @@ import shutil
 
 import pytest
 
-from harness.portal_client import Client
+from harness.portal_client import PASSWORD, Client
 from harness.portal_cluster import PortalCluster
 from harness.processes import poll
 
@@ -46,7 +46,8 @@ def test_no_backup_brings_erased_data_back(site):
     site.drec("account", "profile", "commit", "contact=Kisumu Lane 4", *signer)
     withdrawn, kept = send("Letter to withdraw", "--file", paper), send("Letter to keep", "--note", "It stays")
     link = site.drec("portal", "invite", "Bo", "--config", node.configuration, *signer).stdout
-    Client(site.port).join(link.strip(), "bo@solar.example")
+    Client(site.port).ask("POST", "/my/join", {"code": link.strip().split("code=")[1], "login": "bo@solar.example",
+                                               "name": "Bo", "password": PASSWORD})
     job = site.person.upload("device,start,end,wh\nRow to discard,2024-01-01,2024-01-02,5\n", kind="reads")[1]
     for name in "monday", "tuesday":
         site.drec("node", "backup", backups / name, "--config", node.configuration, "--keys", keys)
