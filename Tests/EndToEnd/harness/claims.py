@@ -44,6 +44,7 @@ class ClaimNetwork(AttestedNetwork):
 
     maxDiff = None
     on_terminal = RunningNetwork.on_terminal
+    verified = RunningNetwork.verified
 
     @classmethod
     def setUpClass(cls) -> None:
