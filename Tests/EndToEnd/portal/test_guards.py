@@ -160,7 +160,7 @@ class AccessTests(GuardCase):
         account, _, ann = self.company("idle")
         ann.password = None
         keys = self.json("account", "show", account)["keys"]
-        self.change_file("UPDATE session SET password_time = password_time - 600")
+        self.query("UPDATE session SET password_time = password_time - 600")
         token = {"do": "program", "program": "Typed name", "lent": "most", "days": "365"}
         for path, form in (
             ("/my/people", {"name": "Thief", "role": "all"}), ("/my/people", {"delegate": "A1", "lent": "most"}),
@@ -172,7 +172,7 @@ class AccessTests(GuardCase):
             status, _, page = ann.ask("POST" if form else "GET", path, form)
             self.assertEqual((status, "waitingForm" in hidden(page)), (403, True), path)
         self.assertEqual(ann.ask("POST", "/my/people", {**hidden(page), "password": "wrong"})[0], 403)
-        self.assertEqual(self.change_file("SELECT count FROM failed_entry WHERE login = 'idle'"), [(1,), (1,)])
+        self.assertEqual(self.query("SELECT count FROM failed_entry WHERE login = 'idle'"), [(1,), (1,)])
         self.assertEqual(self.json("account", "show", account)["keys"], keys)
         made = ann.ask("POST", "/my/people", {**hidden(page), "password": PASSWORD})[2]
         self.assertRegex(made, r"(?s)drec_[0-9a-f]{64}.*Typed name")
@@ -275,7 +275,7 @@ class LostBlocksTests(GuardCase):
         self.drec("key", "new", self.path("sheet.key"))
         self.drec("account", "recover", "--takeover-key", self.path("sheet.key"), *owner)
         self.network.kill()
-        self.change_file("UPDATE standing_order SET next = 86400 * 40, note = ''")
+        self.query("UPDATE standing_order SET next = 86400 * 40, note = ''")
         backup = [self.path("monday"), "--keys", self.path("vault")]
         self.drec("node", "backup", *backup, "--config", self.config)
         shutil.rmtree(self.path("net/node-0"))
@@ -305,15 +305,15 @@ class LostBlocksTests(GuardCase):
         labels = re.findall(r'(?s)<label[^>]*f-(confirm-\w+)"[^>]*>(.*?)</label>', page)
         boxes = {words(label).strip(): name for name, label in labels}
         self.assertEqual(len(boxes), 6, boxes)
-        self.assertEqual(self.change_file("SELECT next, note FROM standing_order"), [(86_400 * 40, "")])
+        self.assertEqual(self.query("SELECT next, note FROM standing_order"), [(86_400 * 40, "")])
         ticked = [name for label, name in boxes.items() if not label.startswith(("ended", "eve"))]
         ann.ask("POST", "/my/restored", dict.fromkeys(ticked, "yes"))
         self.assertEqual(statuses(), [422, 503, 204])
         self.assertIn("your login is paused", log_in("eve")[1][2])
         self.assertEqual(log_in("kim")[1][0], 303)
-        poll("the order runs", lambda: self.change_file("SELECT 1 FROM standing_order WHERE note != ''"))
+        poll("the order runs", lambda: self.query("SELECT 1 FROM standing_order WHERE note != ''"))
         self.assertIsNone((self.json("account", "show", account).get("recovery") or {}).get("pendingKey"))
-        self.assertEqual(self.change_file("SELECT account FROM code_rule"), [(int(account[1:]),)])
+        self.assertEqual(self.query("SELECT account FROM code_rule"), [(int(account[1:]),)])
 
 
 class PrivacyTests(GuardCase):

@@ -5,7 +5,9 @@ import Primitives
 /// Finds in the account's history what the ended keys have signed.
 extension KeyRemoval {
     package func leftovers() async throws -> Leftovers {
-        let account: V1.Account = try await client.get(.account(signer.account))
+        guard let account = try await client.find(.account(signer.account)) else {
+            return Leftovers()
+        }
         let spared: Set<PublicKey> = sparedKeys.union(signer.keys.map(\.publicKey))
         let ended: Set<PublicKey> = try await lineage().family(of: keys, sparing: spared)
         var found: Leftovers = Leftovers()

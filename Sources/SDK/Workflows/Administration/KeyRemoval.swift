@@ -56,7 +56,7 @@ package struct KeyRemoval: Sendable {
         removed: ([PublicKey]) async throws -> Void = { _ in }
     ) async throws -> (receipt: FinalReceipt?, ended: Leftovers) {
         var ended: Leftovers = try await leftovers()
-        let valid: [PublicKey] = try await client.get(.account(signer.account)).keys
+        let valid: [PublicKey] = try await client.find(.account(signer.account))?.keys ?? []
         guard try await isAcceptable(ended, valid: valid, adding: new.map(\.roles)) else {
             // The ledger gives the reason, and nothing else is recorded.
             return (try await remove(keys, adding: new, removed), Leftovers())
