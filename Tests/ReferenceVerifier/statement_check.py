@@ -115,7 +115,7 @@ def values_of(proof, total, formats):
 def exceeds(total, path, text, redeem, formats):
     text += " Wh" if path.endswith("/details/div.scroll/table/tbody/tr") else ""
     for words in filter(AMOUNT.search, map(collapsed, (redeem["purpose"], redeem["beneficiary"]))):
-        text = text.replace(words, "")
+        text = re.sub(literal(words), "", text)
     return any(float(".".join(re.sub("[^0-9]", "", part) for part in amount.split(formats.rules["decimalMark"])[:2]))
                * UNITS[unit] > total * 1000 + 0.5 for amount, unit in AMOUNT.findall(text))
 
@@ -150,10 +150,11 @@ def compare(page, proof):
     need(page.stated_checksum in (None, page.checksum), "its text was changed after the node wrote it")
 
 
-def difference(raw, proof):
-    """The first thing in a page that its proof does not support, or None."""
+def findings(raw, proof):
+    """The first thing in a page that its proof does not support, and the page's notice of a fault. Each may be None."""
     try:
-        compare(Page(raw), proof)
+        page = Page(raw)
+        compare(page, proof)
     except Refused as refused:
-        return str(refused)
-    return None
+        return str(refused), None
+    return None, next((text for path, text in page.lines if path.endswith("/p.notice.bad")), None)

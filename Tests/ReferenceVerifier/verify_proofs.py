@@ -76,7 +76,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         self.verdicts, self.reasons, self.witnesses = {}, {}, 0
         # What is judged once: entries that moved lots, and verifications.
         self.moved, self.verified = {}, {}
-        self.disclosure = self.page_difference = None
+        self.disclosure = self.page_difference = self.page_warning = None
 
     def run(self):
         needs = {"genesis": ["format"], "authorities": ["genesis"], "head": ["authorities"],
@@ -92,7 +92,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             except Refused as refused:
                 self.verdicts[step], self.reasons[step] = "fails", str(refused)
         if self.is_proved and self.raw.startswith(b"<"):
-            self.page_difference = statement_check.difference(self.raw, self)
+            self.page_difference, self.page_warning = statement_check.findings(self.raw, self)
         return self
 
     @property
@@ -107,7 +107,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
     def verdict(self):
         if not self.holds:
             return "damaged" if self.verdicts["format"] == "fails" else "invalid"
-        return "faulty" if self.fault() else "good"
+        return "faulty" if self.fault() or self.page_warning else "good"
 
     @property
     def is_registered(self):
@@ -799,7 +799,8 @@ def main():
         print(f"The page differs from its proof: {proof_verified.shown(proof.page_difference)}.")
     elif proof.is_proved:
         print("The fields that it shows of a profile are not the registered ones.")
-    print(f"The proof holds.{proof.fault()}" if proof.holds else "The proof does not hold.")
+    warning = f" But the statement warns: {proof_verified.shown(proof.page_warning)}" if proof.page_warning else ""
+    print(f"The proof holds.{proof.fault() or warning}" if proof.holds else "The proof does not hold.")
     return EXIT_CODES[proof.verdict]
 
 

@@ -153,7 +153,7 @@ class ProofFileTests(ProofNetwork):
             # The proof has its own seal.
             if not page.startswith(b"{", place):
                 changed = page[:place] + b"1" + page[place:]
-                self.assertTrue(statement_check.difference(changed, proof), page[place:place + 60])
+                self.assertTrue(statement_check.findings(changed, proof)[0], page[place:place + 60])
 
     def test_a_user_chooses_the_depth_and_the_country(self):
         def proved(id, *more):

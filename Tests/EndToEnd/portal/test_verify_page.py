@@ -202,7 +202,7 @@ class VerificationPageTests(RunningNetwork):
             return {line["step"]: line["verdict"] for line in one["steps"]}
 
         self.assertEqual(verdicts(report), verdicts(ours), (name, report["steps"], ours["steps"]))
-        for part in ("holds", "levels", "statement", "disclosed", "pageDifference"):
+        for part in ("holds", "levels", "statement", "disclosed", "pageDifference", "pageWarning"):
             self.assertEqual(report[part], ours[part], name)
         # Only the page has asked its node.
         if self.page.locator("#today > :not([data-standing=valid], [data-standing=unknown])").count() == 0:
@@ -579,6 +579,11 @@ class VerificationPageTests(RunningNetwork):
             assert_verdict(forged, "invalid", name)
         assert_verdict(edited(page, r"\d(\s+kW\b)", r"99\1"), "invalid", "a fact that only the checksum covers")
         self.assertEqual(self.page.inner_text("#state.state-failed h2"), "The statement does not hold")
+        # No proof shows a suspension, but the page that was saved during it does.
+        self.drec("device", "suspend", "D1", "--reason", "falseData", "--note", "Odd", *self.initiative)
+        self.addCleanup(self.drec, "device", "reinstate", "D1", *self.initiative)
+        assert_verdict(self.statement(), "faulty")
+        self.assertIn("suspended device", self.page.inner_text("#state.state-faulty h2"))
 
     def drop(self, *files):
         """Drops files, each a name and its bytes, all at once."""

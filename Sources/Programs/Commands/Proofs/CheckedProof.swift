@@ -5,22 +5,30 @@ import Verifier
 /// The result of checking a proof file, or a saved statement with the proof in it.
 struct CheckedProof {
     let report: ProofReport
-    /// The first thing in the statement that its proof does not support.
-    private(set) var pageDifference: String?
+    private var pageDifference: String?
+    private var pageWarning: String?
 
     init(_ file: [UInt8], genesis: [UInt8], demands: ProofCheck.Demands) throws {
         let bytes: [UInt8] = SavedStatement.trimmed(file)
         report = ProofCheck.report(on: bytes, genesis: genesis, demands: demands)
         guard report.isInPage, let statement = report.statement else { return }
-        pageDifference = try SavedStatement.difference(
-            in: bytes, from: statement, genesis: FoundingDocument(parsing: genesis))
+        let founding: FoundingDocument = try .init(parsing: genesis)
+        switch try SavedStatement.check(bytes, against: statement, genesis: founding) {
+        case .difference(let reason): pageDifference = reason
+        case .warning(let notice): pageWarning = notice
+        case nil: break
+        }
     }
 
-    var verdict: FileVerdict { pageDifference == nil ? FileVerdict(report) : .invalid }
+    var verdict: FileVerdict {
+        if pageDifference != nil { return .invalid }
+        return pageWarning == nil ? FileVerdict(report) : .faulty
+    }
 
     var json: CanonicalJSON {
         var members: [String: CanonicalJSON] = report.json.object ?? [:]
         members["pageDifference"] = pageDifference.map { .string($0) } ?? .null
+        members["pageWarning"] = pageWarning.map { .string($0) } ?? .null
         if pageDifference != nil { members["statement"] = .null }
         return .object(members)
     }
@@ -31,7 +39,8 @@ struct CheckedProof {
             Output.line("The page differs from its proof above: \(pageDifference).")
             Output.line("The statement does not hold.")
         } else if report.holds {
-            Output.line("The proof holds.\(report.statement?.fault ?? "")")
+            let warning: String? = pageWarning.map { " But the statement warns: \($0)" }
+            Output.line("The proof holds.\(report.statement?.fault ?? warning ?? "")")
         } else {
             Output.line("The proof does not hold.")
         }

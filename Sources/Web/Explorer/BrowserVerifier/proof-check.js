@@ -6,7 +6,7 @@ import { checkKeys, checkSignatures, readEntries, readState } from "./entries.js
 import { addEnergy } from "./energy.js";
 import { replayLineage } from "./lineage.js";
 import { hasFields, readGenesis, readProof, unwrapped } from "./proof-file.js";
-import { pageDifference, trimmedPage } from "./saved-statement.js";
+import { pageFindings, trimmedPage } from "./saved-statement.js";
 import { deviceOf, kilowattHours, statementOf, timeText, told } from "./statement.js";
 
 /** Names, and the steps that each needs. */
@@ -119,7 +119,8 @@ export async function checkProof(
   const verdictOf = (step) => steps.find((line) => line.step === step).verdict;
   const isProved = steps.every(({ verdict }) => verdict === "holds" || verdict === "not asked");
   const statement = isProved ? statementOf(run.replay) : null;
-  const difference = isProved && run.isInPage ? await pageDifference(run, statement) : null;
+  const { difference = null, warning = null } =
+    isProved && run.isInPage ? await pageFindings(run, statement) : {};
   const holds = isProved && difference === null
     && (!run.disclosure || await isRegistered(run.disclosure, run.replay));
   const isCurrent = verdictOf("state") === "holds";
@@ -127,6 +128,7 @@ export async function checkProof(
     holds,
     inPage: run.isInPage === true,
     pageDifference: difference,
+    pageWarning: warning,
     steps,
     levels: {
       included: verdictOf("signatures") === "holds",

@@ -1,7 +1,7 @@
 // Compares what a saved statement shows with what its proof says, as `SavedStatement.swift` does.
 import { H, Refused, asBytes, hex, need, textOf } from "./bytes.js";
 import { PageText, STATEMENT_RULES, collapsed, quoting, wholePattern } from "./page-text.js";
-import { filledPattern, rowValues, statementValues } from "./statement-values.js";
+import { filledPattern, literalPattern, rowValues, statementValues } from "./statement-values.js";
 
 const RANGE_KINDS = ["row", "csv"];
 const SHOWN_AMOUNTS = /(?<![0-9A-Za-z#])([0-9]+(?:[ ,.][0-9]+)*) ?([kMG]?)Wh/g;
@@ -29,7 +29,7 @@ function exceedsTotal(line, formats, { statement, redemption }) {
   // The last column of the history's table has its unit in the head.
   let text = line.text + (line.path.endsWith("/details/div.scroll/table/tbody/tr") ? " Wh" : "");
   for (const words of [redemption.purpose, redemption.beneficiary].map(collapsed)) {
-    if (words.match(SHOWN_AMOUNTS)) text = text.replaceAll(words, "");
+    if (words.match(SHOWN_AMOUNTS)) text = text.replace(new RegExp(literalPattern(words), "gu"), "");
   }
   return [...text.matchAll(SHOWN_AMOUNTS)].some(([, amount, unit]) => {
     const parts = amount.split(formats.decimalMark, 2).map((part) => part.replace(/\D/g, ""));
@@ -91,10 +91,11 @@ async function comparePage(page, proved) {
 }
 
 /**
- * The first difference between a checked page and its proof, or null.
- * @type {(run: object, statement: object) => Promise<string | null>}
+ * The first difference between a page and its proof, or else the node's notice of a fault, such as
+ * a suspension, which no proof shows.
+ * @type {(run: object, statement: object) => Promise<{difference?: string, warning?: string}>}
  */
-export async function pageDifference({ bytes, replay, genesis }, statement) {
+export async function pageFindings({ bytes, replay, genesis }, statement) {
   try {
     const page = new PageText(textOf(bytes));
     const redemption = statement.redemptions.find(({ entry }) =>
@@ -104,9 +105,9 @@ export async function pageDifference({ bytes, replay, genesis }, statement) {
       statement, redemption, readings: replay.sources, network: genesis.name,
       genesis: hex(genesis.network),
     });
-    return null;
+    return { warning: page.lines.find(({ path }) => path.endsWith("/p.notice.bad"))?.text };
   } catch (error) {
-    if (error instanceof Refused) return error.message;
+    if (error instanceof Refused) return { difference: error.message };
     throw error;
   }
 }

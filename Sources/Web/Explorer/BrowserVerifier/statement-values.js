@@ -18,7 +18,7 @@ export function filledPattern(template, values) {
  * Pages write a character that nobody can see as `[U+202E]`.
  * @type {(text: string) => string}
  */
-function literalPattern(text) {
+export function literalPattern(text) {
   return Array.from(collapsed(text), (character) => {
     const digits = character.codePointAt(0).toString(16).toUpperCase();
     return character < "\x80" ? `\\x${digits.padStart(2, "0")}`

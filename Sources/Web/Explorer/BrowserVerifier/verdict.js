@@ -5,15 +5,15 @@ import { FAULTS } from "./verified.js";
 
 /**
  * The verdict on a checked proof or report.
- * @type {(result: {holds: boolean, steps: object[], statement?: object, report?: object})
- *   => Verdict}
+ * @type {(result: {holds: boolean, steps: object[], statement?: object, report?: object,
+ *   pageWarning?: string}) => Verdict}
  */
-export function fileVerdict({ holds, steps, statement, report }) {
+export function fileVerdict({ holds, steps, statement, report, pageWarning }) {
   // The first step reads the file.
   if (steps[0].verdict === "fails") return "damaged";
   if (!holds) return "invalid";
   const hasFault = report ? report.leftOut > 0 : FAULTS.includes(statement.standing);
-  return hasFault ? "faulty" : "good";
+  return hasFault || pageWarning ? "faulty" : "good";
 }
 
 /**

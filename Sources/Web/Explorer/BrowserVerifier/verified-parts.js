@@ -29,6 +29,11 @@ export function headlineOf(report) {
   if (!holds) return ["state-failed", tr("The proof does not hold")];
   const { standing, depth, projects } = statement;
   if (fileVerdict(report) === "faulty") {
+    if (!FAULTS.includes(standing)) {
+      const warning = written(report.pageWarning);
+      return ["state-faulty",
+        tr("The proof holds, but the statement warns: {warning}", { warning })];
+    }
     const isUnlocated = depth === "totals" && standing === "doubted";
     return ["state-faulty", isUnlocated
       ? tr("The proof holds, but some of the energy may be frozen") : faultHeadline(statement)];

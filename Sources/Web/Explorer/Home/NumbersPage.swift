@@ -18,7 +18,7 @@ struct NumbersPage: Sendable {
         let tiles: [(name: HTML, value: HTML)] = [
             (tr("Solar energy certified"), "\(grouped: energy.certifiedKilowattHours) kWh"),
             (tr("kWh not redeemed"), HTML(Digits.grouped(energy.unused))),
-            (tr("kWh of these for sale"), HTML(Digits.grouped(energy.offered))),
+            (tr("kWh of these offered"), HTML(Digits.grouped(energy.offered))),
             (tr("kWh redeemed"), HTML(Digits.grouped(energy.redeemed))),
             (tr("kWh written off"), HTML(Digits.grouped(energy.retired))),
             (tr("kWh recalled or frozen, not certified"), HTML(Digits.grouped(energy.frozen))),

@@ -55,7 +55,7 @@ struct PoolPage: Sendable {
     /// Columns without a number in any year are left out.
     private func seriesTable(_ record: PoolRecord) -> HTML {
         let totals: [(name: HTML, count: (EnergyTotals) -> UInt64)] = [
-            (tr("Not redeemed"), { $0.unused }), (tr("Of which for sale"), { $0.offered }),
+            (tr("Not redeemed"), { $0.unused }), (tr("Of which offered"), { $0.offered }),
             (tr("Redeemed"), { $0.redeemed }), (tr("Written off"), { $0.retired }),
             (tr("Recalled or frozen"), { $0.frozen }),
             (tr("Withdrawn as a correction"), { $0.withdrawn }),

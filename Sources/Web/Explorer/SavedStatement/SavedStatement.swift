@@ -7,6 +7,13 @@ package import Verifier
 /// Every element and every line must fit ``StatementRules``. A proof has no names of accounts and
 /// no details of devices, so a checksum of the whole text shows edits to those.
 package struct SavedStatement {
+    package enum Finding {
+        /// The first thing on the page that the proof does not support.
+        case difference(String)
+        /// The node's notice of a fault, such as a suspension, which no proof shows.
+        case warning(String)
+    }
+
     private let page: PageText
     private let values: StatementValues
     private let lines: [String: [String]]
@@ -21,15 +28,16 @@ package struct SavedStatement {
         return rest.first == UInt8(ascii: "<") ? Array(rest) : bytes
     }
 
-    /// The first difference between a page and its proof; nil if there is none.
-    package static func difference(
-        in page: [UInt8], from statement: ProofStatement, genesis: FoundingDocument
-    ) throws -> String? {
+    package static func check(
+        _ bytes: [UInt8], against statement: ProofStatement, genesis: FoundingDocument
+    ) throws -> Finding? {
         do {
-            try SavedStatement(PageText(page), statement, genesis).compare()
-            return nil
+            let page: PageText = try .init(bytes)
+            try SavedStatement(page, statement, genesis).compare()
+            let warning: PageText.Line? = page.lines.first { $0.path.hasSuffix("/p.notice.bad") }
+            return warning.map { .warning($0.text) }
         } catch let difference as PageDifference {
-            return difference.reason
+            return .difference(difference.reason)
         }
     }
 
@@ -78,8 +86,9 @@ package struct SavedStatement {
     /// Refuses a line that fits no kind of its place. Rows are left to ``compareRanges(_:_:)``.
     private func linesByKind() throws -> [String: [String]] {
         let all: [String: String] = values.all
-        var patterns: [String: TextPattern] = try lines.mapValues { try pattern($0, all) }
-        for kind in ["row", "csv"] { patterns[kind] = try TextPattern("") }
+        let anyRow: [String: [String]] = ["row": [".*"], "csv": [".*"]]
+        let patterns: [String: TextPattern] = try lines.merging(anyRow) { _, row in row }
+            .mapValues { try pattern($0, all) }
         let places: [(path: TextPattern, kinds: [String])] = try rules.places.map {
             (try pattern([$0.path], ["sheet": rules.sheet]), $0.kinds)
         }
@@ -114,9 +123,9 @@ package struct SavedStatement {
         // The last column of the history's table has its unit in the head.
         let isFlow: Bool = line.path.hasSuffix("/details/div.scroll/table/tbody/tr")
         var text: String = line.text + (isFlow ? " Wh" : "")
-        let own: [String] = [values.redemption.purpose, values.redemption.beneficiary]
-        for words in own.map(PageText.collapsed) where amounts.matches(words) {
-            text = text.replacingOccurrences(of: words, with: "")
+        for words in [values.redemption.purpose, values.redemption.beneficiary]
+        where amounts.matches(PageText.collapsed(words)) {
+            text = try TextPattern(StatementRules.Formats.literal(words)).removing(from: text)
         }
         let units: [String?: Double] = ["": 1, "k": 1e3, "M": 1e6, "G": 1e9]
         let total: Double = Double(values.statement.kilowattHours) * 1_000
