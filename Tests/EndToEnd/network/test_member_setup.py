@@ -93,7 +93,7 @@ def test_both_containers_of_a_member_start(member):
         text = re.sub(r"\$\{DREC_NODE_PORTAL_ADDRESS.*", address, text)
         text = re.sub(r"808(\d)", lambda port, first=service.port: str(first + int(port[1])), text)
         # A node takes 127.0.0.2 for an outside address too.
-        service.environment_file.write_text(text.replace("0.0.0.0", "127.0.0.2"))
+        service.environment_file.write_text(text.replace("=0.0.0.0", "=127.0.0.2"))
         service.start()
     member.observer.await_troubles()
     assert member.observer.drec(manual("Configure", "portal invite") + member.signs).stdout.startswith(address)
