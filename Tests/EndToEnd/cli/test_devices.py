@@ -198,8 +198,8 @@ class DeviceTests(RunningNetwork):
     def test_a_name_with_a_plain_hash_stays_in_use(self):
         account, owner = self.register("developer")
         author = DocumentAuthor(self.network.member, owner[1], account)
-        result = author.register_device(b"", name_hash=plain_hash(account, "old"))
-        old = next(event["first"] for event in result["body"]["events"] if event["name"] == "devicesRegistered")
+        author.register_device(b"", name_hash=plain_hash(account, "old"))
+        old = self.json("device", "list", "--owner", account)["items"][0]["id"]
         self.assertEqual(self.json("device", "list", "--owner", account, "--external-id", "OLD")["items"][0]["id"], old)
         new = self.device(owner, "new")
         table = self.write("old.csv", "externalId,latitude,longitude,country,capacity,commissioningDate\n"

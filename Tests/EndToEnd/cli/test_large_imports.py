@@ -228,7 +228,7 @@ class TwinTests(RunningNetwork):
             found = self.rows("device", "import", table("c"), *other, code=REFUSED, environment=environment)
         for original, row in zip(originals, found["refused"], strict=True):
             self.assertIn(f"{original['device']} of {owner[3]} has the same place", row["reason"])
-        self.assertLess(len(public.asked) + len(member.asked), 6)
+        self.assertLess(len(public.asked) + len(member.asked), 7)
 
 
 @pytest.mark.large

@@ -13,6 +13,8 @@ package final class NameAccess: Sendable {
     private let proof: Proof
     /// At most one for each account that has devices.
     let received: Mutex<[AccountID: DeviceNaming]> = .init([:])
+    /// Makes batches that start together share their first request.
+    let firstRequest: AsyncLock = .init()
 
     /// The node decides whose secrets the key may have.
     package init(key: any AccountKey) { proof = .key(key) }

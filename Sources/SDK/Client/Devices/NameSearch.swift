@@ -25,10 +25,12 @@ struct NameSearch<Device> {
 
     /// A name counts as unknown only after the node has confirmed that there is no further kind.
     mutating func run(_ client: NodeClient) async throws {
-        try await search(missing.keys.sorted().compactMap(client.receivedNaming))
-        let current: [DeviceNaming] = try await client.namings(of: missing.keys.sorted())
-        try await search(current)
-        for naming in current where missing[naming.owner] != nil {
+        let (latest, requested) = try await client.latestNamings(of: missing.keys.sorted())
+        try await search(latest)
+        let renewed: [DeviceNaming] = try await client.namings(
+            of: missing.keys.filter { !requested.contains($0) }.sorted())
+        try await search(renewed)
+        for naming in latest + renewed where missing[naming.owner] != nil {
             obstacles[naming.owner] = naming.obstacle
         }
     }

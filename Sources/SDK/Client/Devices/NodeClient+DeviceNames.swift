@@ -104,7 +104,21 @@ extension NodeClient {
         return latest.contains { !DeviceNaming.isPlain($0.externalIdHash) }
     }
 
-    func receivedNaming(of owner: AccountID) -> DeviceNaming? {
+    /// The naming of each owner, and the owners for whom the node had to be asked.
+    func latestNamings(of owners: [AccountID]) async throws -> (
+        namings: [DeviceNaming], requested: Set<AccountID>
+    ) {
+        guard let nameAccess else { return (try await namings(of: owners), Set(owners)) }
+        let known: [DeviceNaming] = owners.compactMap(receivedNaming)
+        guard known.count < owners.count else { return (known, []) }
+        return try await nameAccess.firstRequest.run {
+            let unknown: [AccountID] = owners.filter { receivedNaming(of: $0) == nil }
+            _ = try await namings(of: unknown)
+            return (owners.compactMap(receivedNaming), Set(unknown))
+        }
+    }
+
+    private func receivedNaming(of owner: AccountID) -> DeviceNaming? {
         nameAccess?.received.withLock { $0[owner] }
     }
 }
