@@ -280,7 +280,7 @@ class LostBlocksTests(GuardCase):
         self.drec("node", "backup", *backup, "--config", self.config)
         shutil.rmtree(self.path("net/node-0"))
         self.drec("node", "restore", *backup, "--to", self.path("net/node-0"), says="drec portal unlock")
-        self.network.start(flags=["--resume-signing", "--give-up-lost-blocks"])
+        self.network.start("node", "run", "--config", self.config, "--resume-signing", "--give-up-lost-blocks")
         poll("the portal answers", self.portal_answers)
 
         def log_in(login):
@@ -302,7 +302,7 @@ class LostBlocksTests(GuardCase):
         ann.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": "quite another long phrase 77 zebra"})
         self.assertEqual(ann.ask("GET", "/my")[1], "/my/restored")
         page = ann.ask("GET", "/my/restored")[2]
-        labels = re.findall(r'(?s)<label[^>]*f-(confirm-\w+)"[^>]*>(.*?)</label>', page)
+        labels = re.findall(r'(?s)type="checkbox"[^>]*name="(confirm-\w+)"[^>]*>(.*?)</label>', page)
         boxes = {words(label).strip(): name for name, label in labels}
         self.assertEqual(len(boxes), 6, boxes)
         self.assertEqual(self.query("SELECT next, note FROM standing_order"), [(86_400 * 40, "")])

@@ -65,7 +65,8 @@ struct AccessEndingView {
     private static func boxes(_ text: HTML, _ boxes: [(name: String, label: HTML)]) -> HTML {
         guard !boxes.isEmpty else { return .empty }
         return .paragraph(text)
-            + .fields(boxes.map { .init($0.name, $0.label, .check, isRequired: false) })
+            + .fields(
+                boxes.map { .init($0.name, "<span>\($0.label)</span>", .check, isRequired: false) })
     }
 
     private var recoveries: HTML {

@@ -29,7 +29,7 @@ struct RestoredAccessView {
         let boxes: [HTML.FormField] = people.members.compactMap { member in
             guard people.paused.contains(member.key), let holder = member.holder else { return nil }
             return .init(
-                "confirm-\(member.key.hex)", HTML(holder.title), .check,
+                "confirm-\(member.key.hex)", "<span>\(HTML(holder.title))</span>", .check,
                 hint: "\(HTML(member.permissions)) · \(HTML.code(member.key.abbreviation))",
                 isRequired: false)
         }
