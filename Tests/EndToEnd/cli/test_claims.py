@@ -250,6 +250,12 @@ class ClaimTests(ClaimNetwork):
         self.drec(*planning(500, "--add"))
         self.drec(*planning(500, "--device", "Annex"))
         self.assertEqual(self.sites(), {"Site": 2000, "Annex": 500})
+        by_country = "country,start,end,wh"
+        self.plan(f"Uganda,{WHOLE_DAY},300\n", columns=by_country)
+        self.refused(*self.planning(f"Uganda,{WHOLE_DAY},100\n", columns=by_country), says="names no site")
+        self.plan(f"Café,IND,{WHOLE_DAY},900\n")
+        self.drec(*planning(700, "--country", "IND", "--device", "café"))
+        self.assertEqual(self.sites(), {"Site": 2000, "Annex": 500, "Uganda": 300, "Café": 700})
 
     def test_the_period_follows_the_zone_that_the_rows_state(self):
         self.school()

@@ -215,7 +215,7 @@ extension SaleView {
         let lead: HTML =
             isReported
             ? tr("The buyer reports that it has paid. Check your bank account, then deliver.")
-            : books.held.minor == 0
+            : books.held.minor == 0 && !deal.hasHeldInvoice
                 ? tr("When the money has arrived, record it below and deliver.") : .empty
         let deliver: HTML = form(.deliver).html(
             tr("Deliver the certificates"), isPrimary: isReported || books.payable.isEmpty)

@@ -150,16 +150,20 @@ struct SaleView {
                 body: .paragraph(tr("The seller is checking your payment.")) + rest, isOwn: false)
         }
         if deal.hasHeldInvoice { return holdStep(before: rest) }
-        return Step(
-            title: tr("Pay the invoice"),
-            body: payment + .row(form(.paid).html(tr("Mark as paid"))) + rest)
+        let report: HTML = .row(form(.paid).html(tr("Mark as paid")))
+        return Step(title: tr("Pay the invoice"), body: payment + Self.stacked(report, rest))
     }
 
     /// It has no bank details. A buyer who paid before the hold can still report that.
     private func holdStep(before rest: HTML) -> Step {
         let report: HTML =
             deal.stage == .paid ? .empty : .row(form(.paid).html(tr("I have already paid")))
-        return Step(title: tr("Awaiting a new invoice"), body: report + rest, isOwn: false)
+        return Step(
+            title: tr("Awaiting a new invoice"), body: Self.stacked(report, rest), isOwn: false)
+    }
+
+    private static func stacked(_ report: HTML, _ rest: HTML) -> HTML {
+        rest.isEmpty ? report : "<div class=\"stack\">\(report)<div>\(rest)</div></div>"
     }
 
     private func escrowStep(_ cancel: HTML) -> Step {

@@ -64,8 +64,7 @@ package struct ClaimRequest: Codable, Sendable {
         var notes: [Phrase] = []
         if let upload {
             let (sites, remarks) = try sites(of: upload.file, in: upload.zone)
-            let isNamed: Bool = upload.siteName != nil
-            try all.add(sites, isNamed: isNamed, isAnotherSite: change.isAnotherSite)
+            try all.add(sites, name: upload.siteName, isAnotherSite: change.isAnotherSite)
             notes = upload.file.notes + all.notes + remarks
         }
         guard !all.sites.isEmpty else {

@@ -1,5 +1,6 @@
 import Claims
 import Intake
+import LedgerSchema
 import Primitives
 
 /// Compares and joins the versions of a site from several files.
@@ -9,6 +10,8 @@ extension ConsumptionSite {
 
     /// Whether it comes from a file that names no site.
     var isUnnamed: Bool { name == ConsumptionFile.unnamedSite }
+
+    var hasCountrysName: Bool { Country.named(name)?.code.description == country }
 
     var coveredTime: RangeSet<Int> { RangeSet(rows.map(\.time)) }
 

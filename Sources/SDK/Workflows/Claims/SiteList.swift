@@ -40,15 +40,23 @@ struct SiteList {
     /// Adds the sites of one file.
     ///
     /// - Parameters:
-    ///   - isNamed: whether the buyer has named the file's site.
+    ///   - name: the buyer's name for the site of a file that has only one.
     ///   - isAnotherSite: whether a site without a name is known to be a new one.
     /// - Throws: ``Intake/ImportProblem`` if the file could be a correction or another site.
-    mutating func add(_ new: [ConsumptionSite], isNamed: Bool, isAnotherSite: Bool) throws {
+    mutating func add(_ new: [ConsumptionSite], name: String?, isAnotherSite: Bool) throws {
         untouched = Set(indices.keys)
-        for site in new where site.isUnnamed && !isNamed && !isAnotherSite {
-            try requireUnambiguous(site)
+        if let name, new.count == 1 { return try add(new[0].renamed(spelled(name)), isNamed: true) }
+        // The rows of a file without a column of sites are named after their country.
+        func isNamed(_ site: ConsumptionSite) -> Bool {
+            !site.isUnnamed && (new.count > 1 || !site.hasCountrysName)
         }
-        for site in new { try add(site, isNamed: isNamed || !site.isUnnamed) }
+        for site in new where !isNamed(site) && !isAnotherSite { try requireUnambiguous(site) }
+        for site in new { try add(site, isNamed: isNamed(site)) }
+    }
+
+    /// A typed name loses its accents, unless the claim has it as typed.
+    private func spelled(_ name: String) -> String {
+        indices[name.lowercased()].map { sites[$0].name } ?? ExternalID(written: name)?.text ?? name
     }
 
     private func requireUnambiguous(_ site: ConsumptionSite) throws {
