@@ -36,6 +36,9 @@ extension Signer {
             // Only entries with payments may be marked as derived.
             _ = try await submit(
                 .waiveAllowance(.init()), channel: channel == .paymentEvent ? .api : channel)
+            client.note(
+                "So that its energy waits, \(account) has no allowance until the members vote in "
+                    + "rules 11.")
         } catch ClientFailure.refused(let reason) where reason.code == .alreadySo {
             // Another batch was quicker.
         }

@@ -178,7 +178,8 @@ class ReplacingTests(Corrections):
                   says=(f"{self.account} owns it already.", "(buyer; refusal 317)"))
         self.drec("device", "sell", self.roof, "--to", buyer, "--effective", "2023-06-03", *self.owner,
                   says="without its reservations")
-        successor = self.drec("device", "take-over", self.roof, "--external-id", "ROOF", *options).stdout.split()[0]
+        successor = self.drec("device", "take-over", self.roof, "--external-id", "ROOF", "--accept-doubts",
+                              *options).stdout.split()[0]
         self.drec("device", "take-over", self.roof, "--external-id", "ROOF", *options, code=REFUSED,
                   says=f"already taken over, as {successor}")
         file = WINDOWS + days("ROOF", "2023-06-01", 4, 300_000)

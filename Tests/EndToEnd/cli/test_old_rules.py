@@ -68,6 +68,27 @@ class BeforeTheVoteTests(StoredNetwork):
                   says=(f"DREC{project}-2025 of A2: 12000 kWh frozen; waiting: #{june}", "no owner"))
         processes.poll("the new rules are in force", lambda: VOTE not in self.drec("node", "status").stdout)
         self.submit(readings)
+        self.check_that_energy_waits_under_rules_10_and_the_allowance_returns_with_11(devices)
+
+    def check_that_energy_waits_under_rules_10_and_the_allowance_returns_with_11(self, devices):
+        def vote(name, value, *options):
+            self.drec("parameters", "set", *options, "--yes", *self.initiative)
+            processes.poll("the change is in force", lambda: any(
+                item["status"] == "inForce" and item["parameters"].get(name) == value
+                for item in self.get("/v1/parameters")["items"]))
+
+        def waiting_after(day, *options):
+            table = self.write("day.csv", f"device,start,end,wh\nA,2025-06-0{day},2025-06-0{day + 1},4000\n")
+            self.drec("readings", "submit", table, *options, *self.owner)
+            return self.get(f"/v1/devices/{device}").get("waitingWattHours", 0)
+
+        vote("accountAllowanceWattHours", 9000, "--approvals-from", "1", "--account-allowance-wh", "9000",
+             "--sponsor-allowance-wh", "9000")
+        device = self.rows("device", "import", devices, *self.owner)["registered"][0]["device"]
+        self.assertEqual([waiting_after(1, "--declared"), waiting_after(2), waiting_after(3)], [0, 4000, 8000])
+        vote("rules", 11, "--rules", "11")
+        self.drec("issue", "--all", "--declared", *self.owner)
+        self.assertEqual(self.get(f"/v1/devices/{device}")["waitingWattHours"], 4000)
 
 
 class AfterTheVoteTests(StoredNetwork):

@@ -56,6 +56,19 @@ struct IssueCommand: AsyncParsableCommand {
             waiting == 0
                 ? "\(rows.count.counted("reading")) of entry \(entry) issued"
                 : "\(waiting.counted("reading")) of entry \(entry) left waiting for an approval")
+        if waiting > 0 { try await noteWaysOn() }
+    }
+
+    private func noteWaysOn() async throws {
+        let account: V1.Account = try await signing.client.get(.account(signing.account()))
+        let allowance: UInt64 = account.allowanceWattHours ?? 0
+        Output.note("To get the devices approved, send their papers with: drec document send")
+        if declared {
+            Output.note("Your allowance has \(allowance) Wh left, and covers only whole readings.")
+        } else if allowance > 0 {
+            Output.note(
+                "--declared issues up to \(allowance) Wh now, with the lowest grade for good.")
+        }
     }
 
     private func signer() throws -> Signer {
@@ -80,6 +93,7 @@ struct IssueCommand: AsyncParsableCommand {
         printer.count("held", held)
         if waiting > 0 { printer.count("waiting", waiting) }
         try printer.finish(["held": "waiting for a review", "waiting": "waiting for an approval"])
+        if waiting > 0, !signing.node.json { try await noteWaysOn() }
     }
 
     /// The rows of the files that the entry recorded, in the entry's order.
