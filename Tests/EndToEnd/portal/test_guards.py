@@ -302,7 +302,7 @@ class LostBlocksTests(GuardCase):
         ann.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": "quite another long phrase 77 zebra"})
         self.assertEqual(ann.ask("GET", "/my")[1], "/my/restored")
         page = ann.ask("GET", "/my/restored")[2]
-        labels = re.findall(r'(?s)type="checkbox"[^>]*name="(confirm-\w+)"[^>]*>(.*?)</label>', page)
+        labels = re.findall(r'(?s)name="(confirm-\w+)"[^>]*type="checkbox"[^>]*>(.*?)</label>', page)
         boxes = {words(label).strip(): name for name, label in labels}
         self.assertEqual(len(boxes), 6, boxes)
         self.assertEqual(self.query("SELECT next, note FROM standing_order"), [(86_400 * 40, "")])

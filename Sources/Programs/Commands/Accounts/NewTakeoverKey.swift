@@ -12,7 +12,7 @@ enum NewTakeoverKey {
         use: (Data) async throws -> Value
     ) async throws -> Value {
         if let named { return try await use(named) }
-        let path: String = freePath(beside: accountKey)
+        let path: String = try freePath(beside: accountKey)
         let key: SigningKey = try KeyFile.loadOrCreate(path, option: option)
         let advice: String = "takeover key: \(path). Store it offline, apart from the account's key"
         do {
@@ -28,8 +28,9 @@ enum NewTakeoverKey {
     }
 
     /// An existing file may be another account's takeover key, so it is never used again.
-    private static func freePath(beside accountKey: String) -> String {
-        let name: String = TokenAddress.isOne(accountKey) ? "account" : accountKey
+    private static func freePath(beside accountKey: String) throws -> String {
+        let name: String =
+            TokenAddress.isOne(accountKey) ? try AccountKeys.stateFolder() + "/account" : accountKey
         let stem: String = (name.hasSuffix(".key") ? String(name.dropLast(4)) : name) + "-takeover"
         var path: String = stem + ".key"
         var number: Int = 1

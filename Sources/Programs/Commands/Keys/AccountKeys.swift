@@ -18,12 +18,16 @@ enum AccountKeys {
 
     /// The path beside which commands keep a key's carried fractions and unsent profiles.
     static func path(of name: String, _ key: PublicKey) throws -> String {
-        guard TokenAddress.isOne(name) else { return name }
+        TokenAddress.isOne(name) ? "\(try stateFolder())/\(key.hex)" : name
+    }
+
+    /// The folder for the files of keys that are on a token.
+    static func stateFolder() throws -> String {
         let environment: [String: String] = ProcessInfo.processInfo.environment
         let home: String = environment["HOME"] ?? NSHomeDirectory()
         let folder: String = (environment["XDG_STATE_HOME"] ?? home + "/.local/state") + "/drec"
         try NewFile.makePrivateDirectory(folder)
-        return "\(folder)/\(key.hex)"
+        return folder
     }
 
     private static func token(_ uri: String, _ creation: TokenKey.Creation, option: String) throws
