@@ -113,10 +113,12 @@ final class BenchCluster: Sendable {
     /// Registers an account, and returns the options that sign for it.
     func account(_ kind: String) async throws -> [String] {
         let key = "\(folder)/\(kind).key"
-        let line = try await run(
+        let output: String = try await run(
             ["account", "register", "--kind", kind, "--name", kind, "--country", "USA"]
                 + ["--new-key", key] + initiative)
-        return ["--account", String(line.prefix { $0 != " " }), "--key", key]
+        // A note about the takeover key may come first.
+        let number: Substring = output.firstMatch(of: /(?m)^A\d+/)?.output ?? ""
+        return ["--account", String(number), "--key", key]
     }
 
     /// Runs a command that is not measured, and returns its last lines.
