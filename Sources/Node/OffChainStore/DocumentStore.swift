@@ -188,8 +188,12 @@ package struct DocumentStore: Sendable {
     }
 
     /// Records which versions the chain commits to, and erases others with their files.
+    ///
+    /// - Parameter expired: those of the erased versions that go only because of their age. They
+    ///   are not listed, so that a backup can still undo the work of a wrong clock.
     package func update(
-        committed: [Key: (number: UInt64, entry: UInt64)], erasing erased: [Key] = []
+        committed: [Key: (number: UInt64, entry: UInt64)], erasing erased: [Key] = [],
+        expired: Set<Key> = []
     ) async throws {
         guard !committed.isEmpty || !erased.isEmpty else { return }
         try await write { db in
@@ -198,7 +202,8 @@ package struct DocumentStore: Sendable {
                     sql: "UPDATE document SET number = ?, entry = ? WHERE id = \(Self.id)",
                     arguments: [place.number, place.entry] + key.arguments)
             }
-            let entries: [String] = try erased.compactMap { try Self.entry(for: $0, db) }
+            let entries: [String] = try erased.filter { !expired.contains($0) }
+                .compactMap { try Self.entry(for: $0, db) }
             if !entries.isEmpty { erasures?.add(entries) }
             for key in erased {
                 try db.execute(

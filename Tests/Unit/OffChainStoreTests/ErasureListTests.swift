@@ -58,6 +58,10 @@ final class ErasureListTests {
                 [7], as: key, fileBytes: 0, isPublic: true, isUpload: true, at: Timestamp(time))
             stores.append(store)
         }
+        try await stores[0].update(committed: [:], erasing: [key], expired: [key])
+        #expect(list.entries.isEmpty)
+        try await stores[0].add(
+            [7], as: key, fileBytes: 0, isPublic: true, isUpload: true, at: Timestamp(10))
         try await stores[0].update(committed: [:], erasing: [key])
         var counts: [Int] = []
         for store in stores {

@@ -32,17 +32,21 @@ extension DocumentVault {
             }
             var committed: [DocumentStore.Key: (number: UInt64, entry: UInt64)] = [:]
             var erased: [DocumentStore.Key] = []
+            var expired: Set<DocumentStore.Key> = []
             for (held, records) in zip(batch, found) {
                 if let live = records.first(where: { !$0.value.isErased(at: now) }) {
                     guard held.entry != live.value.entry else { continue }
                     committed[held.key] = (live.position, live.value.entry)
                 } else if !records.isEmpty || held.entry ?? .max < logSize {
                     erased.append(held.key)
+                    if records.contains(where: \.value.kind.isBusinessRecord) {
+                        expired.insert(held.key)
+                    }
                 } else if deletesOrphans, held.stored.rawValue + Self.orphanSeconds < now.rawValue {
                     erased.append(held.key)
                 }
             }
-            try await store.update(committed: committed, erasing: erased)
+            try await store.update(committed: committed, erasing: erased, expired: expired)
             notes.forget(erased)
         }
     }

@@ -27,7 +27,8 @@ enum DatabaseCopy {
             let fault: String?
             do { fault = try firstFault(of: source) } catch { return "\(error)" }
             guard let fault else { throw failure }
-            return fault
+            // SQLite joins its complaints about all pages into one text, below a heading.
+            return fault.split(separator: "\n").prefix(2).last.map(String.init) ?? fault
         }
     }
 
