@@ -11,6 +11,7 @@ extension ReadChoices {
     package static let declaredName: String = "declared"
     /// The opposite of ``declaredName``, and the default.
     package static let waitName: String = "wait"
+    package static let doubtsName: String = "acceptDoubts"
     package static let clientsName = "clients"
     package static let groupingName = "groupEvidence"
     /// A field that each column of the review's table has: `3:generation`, or empty if detected.
@@ -34,6 +35,7 @@ extension ReadChoices {
         roles = assigned.isEmpty ? nil : Dictionary(assigned) { $1 }
         servesClients = lookup(Self.clientsName).first == "yes" ? true : nil
         usesAllowance = lookup(Self.declaredName).contains("yes") ? true : nil
+        acceptsDoubts = lookup(Self.doubtsName).first == "yes" ? true : nil
         groupsEvidence = lookup(Self.groupingName).first == "yes" ? true : nil
     }
 

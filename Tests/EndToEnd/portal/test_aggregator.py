@@ -70,7 +70,7 @@ def test_the_limits_of_a_standing_approval(story):
     story.give_standing_approval("KEN", 2)
     story.await_approvals(story.sell_lanterns())
     large = {**story.row(Lantern("large", "HTI", story.lanterns[0].sold)), "capacity": 0.501}
-    large = story.send("devices", {"rows": [large]}, "clients=yes&replace=yes")["devices"][0]["id"]
+    large = story.send("devices", {"rows": [large]}, "clients=yes&acceptDoubts=yes")["devices"][0]["id"]
     for line in "device suspend IND-0 --reason other", "device reinstate IND-0":
         story.node.drec(line + story.people["aggregator"])
     kenyan, indian, haitian = story.sell_lanterns()

@@ -386,6 +386,9 @@ class PortalAccountTests(PortalNetwork):
             {"externalId": "API-2", "countryCode": "KEN"}], kind="application/json")
         self.assertEqual((status, done["recorded"], done["refused"]), (200, 1, 1), done)
         self.assertIn("API-2", self.act(token, done["refusedRows"], None)[2])
+        twin = "name,country,lat,lon,kW,since\nAPI-TWIN,KEN,-1.2,36.8,20,2020-01-01\n"
+        for query, recorded in ("replace=yes", 0), ("acceptDoubts=yes", 1):
+            self.assertEqual(self.act(token, f"/v1/acting/A4/devices?{query}", twin)[2]["recorded"], recorded)
         rows = "device,start,end,wh\nAPI-1,2022-06-01,2022-06-02,50000\n"
         first = self.act(token, "/v1/acting/A4/readings", rows, key="june")
         self.assertEqual((first[0], first[2]["recorded"]), (200, 1), first)

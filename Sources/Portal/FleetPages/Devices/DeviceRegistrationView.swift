@@ -33,7 +33,7 @@ struct DeviceRegistrationView {
             ConfirmationPage.title, menu: .devices,
             body: """
                 <section class="narrow"><p class="lead">\(warning)</p>
-                \(HTML.amounts(facts))\(confirm)\(back)</section>
+                \(HTML.amounts(facts))<div class="buttons">\(confirm)\(back)</div></section>
 
                 """)
     }

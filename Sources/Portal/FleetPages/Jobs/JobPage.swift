@@ -138,9 +138,10 @@ struct JobPage: VisitorPage {
         -> PortalAnswer?
     {
         guard let seen, job.state == .preview else { return nil }
-        // These two are chosen with the confirmation, after the preview.
+        // These are chosen with the confirmation, after the preview.
         var choices: ReadChoices = file.choices
         choices.usesAllowance = job.choices.usesAllowance
+        choices.acceptsDoubts = nil
         let shown: UploadedFile = .init(
             path: jobs.files.file(job.id), account: job.account, choices: choices,
             replaces: file.replaces && job.kind == .reads)
@@ -165,6 +166,8 @@ struct JobPage: VisitorPage {
         var choices = ReadChoices(values, else: job.choices)
         if visitor.isClient { choices.servesClients = nil }
         choices.languageCode = Language.current.code
+        // The preview of devices shows their doubts and changes together, and asks once.
+        choices.acceptsDoubts = job.kind == .devices && values["replace"] == "yes" ? true : nil
         return UploadedFile(
             path: jobs.files.file(job.id), account: job.account, choices: choices,
             replaces: values["replace"] == "yes")

@@ -110,7 +110,9 @@ struct ReviewsPage: VisitorPage {
     {
         if decision == .issue {
             _ = try await ReadReview(entry, client).mint(signer, channel: .web)
-            return tr("The certificates are issued.")
+            return try await client.get(.deferredEvidence(entry)).waitingRows == nil
+                ? tr("The certificates are issued.")
+                : tr("The readings are issued as far as an approval covers their devices.")
         }
         if decision == .reject, note == nil {
             _ = try await ReadReview(entry, client).submit(.free, signer, channel: .web)

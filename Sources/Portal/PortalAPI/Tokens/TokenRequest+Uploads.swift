@@ -23,7 +23,8 @@ extension TokenRequest {
     func upload(_ kind: Job.Kind, isDryRun: Bool = false) async throws -> any TokenResponse {
         let account = try await account(requiringAnyOf: kind.roles)
         let query = FormValues(encoded: http.uri.query ?? "")
-        let known = (kind == .reads ? ReadChoices.names : [ReadChoices.clientsName]) + ["replace"]
+        let forDevices: [String] = [ReadChoices.clientsName, ReadChoices.doubtsName]
+        let known = (kind == .reads ? ReadChoices.names : forDevices) + ["replace"]
         if let other = query.filled.first(where: { !known.contains($0.name) }) {
             throw TokenProblem(.badRequest, unknown: other.name, among: known)
         }

@@ -41,7 +41,7 @@ extension UploadedFile {
         for (owner, rows) in batch {
             var importer: DeviceImport = .init(
                 Signer(client: client, account: owner, keys: [], path: ""), channel: .api,
-                acceptsDoubts: replaces, updates: replaces
+                acceptsDoubts: choices.acceptsDoubts == true, updates: replaces
             ) { outcomes.append($0) }
             for part in rows.batched(upTo: DeviceImport.batchSize) {
                 try await importer.register(part.map { .success($0) })

@@ -7,15 +7,16 @@ extension ImportProblem {
 
     /// The message for a token's client, which names the query parameters that settle it.
     package var parameterText: String {
-        let replacing: String =
-            remedy == .replace
-            ? "Use ?replace=yes." : "If the row is right, confirm it with ?replace=yes."
         let advice: String? =
-            remedy == .replace || remedy?.isConfirmation == true
-            ? replacing
-            : answers.advice(
-                name: { "?\($0.fieldName)" },
-                setting: { "?\($0.choice.fieldName)=\($0.value ?? "…")" })
+            switch remedy {
+            case .replace: "Use ?replace=yes."
+            case .update: "If the row is right, confirm it with ?replace=yes."
+            case .acceptDoubts, .takeOver: "If the row is right, confirm it with ?acceptDoubts=yes."
+            default:
+                answers.advice(
+                    name: { "?\($0.fieldName)" },
+                    setting: { "?\($0.choice.fieldName)=\($0.value ?? "…")" })
+            }
         guard let advice else { return description }
         return phrase(advising: Phrase(verbatim: advice)).description
     }

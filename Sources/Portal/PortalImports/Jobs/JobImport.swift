@@ -121,7 +121,8 @@ private struct JobRecorder {
                     // An interrupted run may have registered devices without their profiles.
                     try await KeptProfiles.deliverEarlier(signer)
                     importers[owner] = DeviceImport(
-                        signer, channel: job.channel, acceptsDoubts: job.replaces,
+                        signer, channel: job.channel,
+                        acceptsDoubts: job.choices.acceptsDoubts == true,
                         updates: job.replaces
                     ) { outcomes.append($0) }
                 }

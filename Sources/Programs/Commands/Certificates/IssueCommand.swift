@@ -82,14 +82,13 @@ struct IssueCommand: AsyncParsableCommand {
         let (ready, held) = try await signer.client.readingsToMint(of: signer.account)
         var printer = BulkPrinter(
             "issued", by: "evidence", of: ready.count, isJSON: signing.node.json)
-        var waiting = 0
         try await signer.mint(ready, channel: .cli) { entry, result in
-            if case .refused(let reason) = result, reason.code == .approvalMissing {
-                waiting += 1
-            } else {
-                printer.show(entry, result)
-            }
+            if case .refused(let reason) = result, reason.code == .approvalMissing { return }
+            printer.show(entry, result)
         }
+        // An accepted mint can leave rows waiting too.
+        let waiting: Int = try await signer.client.readingsToMint(of: signer.account).ready
+            .count { $0.waitingRows != nil }
         printer.count("held", held)
         if waiting > 0 { printer.count("waiting", waiting) }
         try printer.finish(["held": "waiting for a review", "waiting": "waiting for an approval"])

@@ -27,6 +27,8 @@ package struct ReadChoices: Codable, Equatable, Sendable {
     package var groupsEvidence: Bool?
     /// Whether unapproved energy is issued as declared, as far as the allowance goes.
     package var usesAllowance: Bool?
+    /// Whether devices are recorded even if they look implausible, or like others.
+    package var acceptsDoubts: Bool?
     /// The code of the language for the list of refused rows; nil if a program sent the file.
     package var languageCode: String?
 

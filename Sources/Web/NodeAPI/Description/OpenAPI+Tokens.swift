@@ -18,7 +18,8 @@ extension OpenAPI {
             "submitPayments", "Submit payments for devices without a meter.", "PaymentTable",
             options: readingOptions)
         let transfers = transaction("transfer", "Transfer D-RECs.", "TransferRequest")
-        let devices = upload("registerDevices", "Register devices.", "DeviceTable")
+        let devices = upload(
+            "registerDevices", "Register devices.", "DeviceTable", options: deviceOptions)
         let redemptions = transaction("redeem", "Redeem D-RECs.", "RedemptionRequest")
         let reservations = transaction("reserve", "Reserve energy.", "ReservationRequest")
         let job = parameter("id", in: "path", .natural, isRequired: true, "The job's number.")
@@ -214,6 +215,12 @@ extension OpenAPI {
     ) -> CanonicalJSON {
         ["description": .string(description), "content": [type: ["schema": shape.schema]]]
     }
+
+    private static let deviceOptions: KeyValuePairs<String, Shape> = [
+        "acceptDoubts": .described(
+            .words(["no", "yes"]),
+            "Whether devices are recorded even if they look implausible, or like others.")
+    ]
 
     private static let readingOptions: KeyValuePairs<String, Shape> = [
         "declared": .described(
