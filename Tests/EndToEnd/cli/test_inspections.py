@@ -7,6 +7,7 @@ import verify_inspections
 from harness import processes
 from harness.claims import ClaimNetwork, hours, nairobi
 from harness.portal_client import Client
+from harness.proxy import Proxy
 from harness.running_network import REFUSED
 from harness.settings import DREC
 
@@ -114,6 +115,23 @@ class InspectionTests(ClaimNetwork):
         self.record(inspection, roof, "confirmed")
         self.assertHas(self.published(inspection), frameWattHours=12_000, estimatePpm=0, atMostPpm=49_508)
         self.drec("claim", "report", self.directory, says="drew from 12 kWh, of which 10 kWh are in this report")
+
+    def test_an_archive_with_a_false_sample_holds_but_is_not_good(self):
+        def overstated(path, data):
+            if path != "/v1/samples/resolve":
+                return data
+            sample = json.loads(data)
+            return json.dumps(sample | {"frameWattHours": sample["frameWattHours"] + 1_000}).encode()
+
+        roof = self.plant("roof")
+        self.submit_days("roof", "2026-06-01", [30_000])
+        inspection = self.draw("--producer", self.owner[3], "--draws", "10")
+        self.record(inspection, roof, "confirmed")
+        with Proxy(self.network.member, rewrites=overstated) as proxy:
+            self.drec("inspection", "publish", inspection, "--yes", *self.auditor, "--member", proxy.url)
+        self.drec("export", self.path("archive"), "--tables", "--no-proofs")
+        checked = self.verified(self.path("archive"), "--genesis", str(self.genesis))
+        self.assertEqual((checked["verdict"], checked["inspections"][-1]["holds"]), ("faulty", False))
 
     def test_impossible_draws_are_refused_before_anything_is_signed(self):
         size = self.get("/v1/status")["logSize"]

@@ -13,7 +13,7 @@ class Proxy:
 
     def __init__(self, port, loses=lambda method, path: False,
                  keeps=lambda method, path, status: False,
-                 delays=lambda method, path: False, lacks=()):
+                 delays=lambda method, path: False, lacks=(), rewrites=lambda path, data: data):
         self.asked, self.items = [], 0
         proxy = self
 
@@ -38,7 +38,7 @@ class Proxy:
                 path = "/v1/no-such-route" if is_lacking else self.path
                 node.request(self.command, path, body, dict(self.headers))
                 answer = node.getresponse()
-                data = answer.read()
+                data = rewrites(self.path, answer.read())
                 node.close()
                 if keeps(self.command, self.path, answer.status):
                     self.close_connection = True
