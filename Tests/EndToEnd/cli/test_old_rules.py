@@ -59,10 +59,11 @@ class BeforeTheVoteTests(StoredNetwork):
         self.drec("node", "status", says=VOTE)
         for query in (("device", "list"), ("lot", "list"), ("pending", "list"), ("recall", "list"), ("doubles",),
                       ("provenance", drecs, "--proof", self.path("old.json")),
-                      ("verify", self.path("old.json"), "--genesis", self.path("net/genesis.json")),
                       ("node", "backup", self.path("backup"), "--config", self.path("net/node-0/node.json"),
                        "--keys", self.path("backup keys"))):
             self.drec(*query)
+        self.assertHas(self.verified(self.path("old.json"), "--genesis", self.path("net/genesis.json")),
+                       verdict="faulty")
 
         self.drec("parameters", "set", "--rules", "10", *self.initiative,
                   says=(f"DREC{project}-2025 of A2: 12000 kWh frozen; waiting: #{june}", "no owner"))

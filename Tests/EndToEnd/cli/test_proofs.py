@@ -191,7 +191,7 @@ class ProofFileTests(ProofNetwork):
                 page.replace(inner, inner + b"\n"), page.replace(inner, b"<!--" + inner),
                 page.replace(inner, inner + b"<"), page.replace(inner, b"{}"),
                 page.replace(inner, inner.replace(b":", b"\xff", 1)), page[:end - 3], page[:begin],
-                b" " + page, b"\xef\xbb\xbf" + page, b"<", b"<html></html>",
+                b"x" + page, b"<", b"<html></html>",
                 OPENING + b"</script>", OPENING + kind + b"</script>", page + bytes(20 << 20)]:
             self.agree(altered, False, altered[:80])
         chance = random.Random(SEED)

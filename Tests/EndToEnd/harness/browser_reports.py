@@ -44,6 +44,8 @@ def verify_in_browser(
             page = driver.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"]).new_page()
             page.set_default_timeout(1_000 * PATIENCE)
             page.goto(url)
+            # The verdicts are those of the files alone.
+            page.route("**/v1/**", lambda route: route.abort())
             page.set_input_files("#genesis", os.fspath(genesis_path))
             results = [choose_file(page, path) for path in zip_paths]
         return [{name: one[name] for name in ("holds", "verdict", "failedStep", "reason", "report")} for one in results]

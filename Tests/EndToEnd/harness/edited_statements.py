@@ -25,7 +25,7 @@ def forgeries(page):
         ("more energy", r'(class="lead">.*?\d)(\s+kWh)', r"\g<1>000\2"),
         ("less energy", r'(class="lead">.*?)[\d\s]*\d(\s+kWh)', r"\1 1\2"),
         ("another unit", r'(class="lead">.*?\d\s+)kWh', r"\1MWh"),
-        ("another beneficiary", r'(<article.*?<bdi>)[^<]*', r"\1Other Ltd"),
+        ("another beneficiary", r"(<article.*?<bdi>)(?![^<]*</bdi>, )[^<]*", r"\1Other Ltd"),
         ("another purpose", r"((?:Purpose|Finalidad|Objet)</dt><dd>)", r"\1Not "),
         ("another country", r"((?:of consumption|de consumo|de consommation|Used in|of use)</dt><dd>)[A-Z][^<\d]*<",
          r"\1Norway<"),

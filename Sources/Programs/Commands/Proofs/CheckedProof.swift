@@ -39,6 +39,13 @@ struct CheckedProof {
             Output.line("The page differs from its proof above: \(pageDifference).")
             Output.line("The statement does not hold.")
         } else if report.holds {
+            if report.isInPage {
+                Output.line(
+                    """
+                    The statement shows these figures. Its names of accounts and details of \
+                    devices are not in the proof.
+                    """)
+            }
             let warning: String? = pageWarning.map { " But the statement warns: \($0)" }
             Output.line("The proof holds.\(report.statement?.fault ?? warning ?? "")")
         } else {

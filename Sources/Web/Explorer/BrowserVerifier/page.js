@@ -250,6 +250,9 @@ function showProof(report, sources) {
       tr("Check that each file is in its own field, and that both are from one network. Use the "
         + "proof as you received it: saving it in an editor can change it."), " ",
       tr("Save a statement as HTML, not as PDF or MHTML. A report is checked as its ZIP file."))] : []),
+    ...(report.inPage && report.holds ? [element("p", { class: "note" },
+      tr("The statement shows these figures. Its names of accounts and details of devices are "
+        + "not in the proof."))] : []),
     ...(report.statement?.limits ?? []).map(
       (limit) => element("p", { class: "note" }, limit.localized)),
     levels(report), sources,
