@@ -303,7 +303,7 @@ class LostBlocksTests(GuardCase):
         self.assertEqual(ann.ask("GET", "/my")[1], "/my/restored")
         page = ann.ask("GET", "/my/restored")[2]
         labels = re.findall(r'(?s)name="(confirm-\w+)"[^>]*type="checkbox"[^>]*>(.*?)</label>', page)
-        boxes = {words(label).strip(): name for name, label in labels}
+        boxes = {re.sub("<.*?>", "", label).strip(): name for name, label in labels}
         self.assertEqual(len(boxes), 6, boxes)
         self.assertEqual(self.query("SELECT next, note FROM standing_order"), [(86_400 * 40, "")])
         ticked = [name for label, name in boxes.items() if not label.startswith(("ended", "eve"))]
