@@ -16,6 +16,8 @@ PAGE = os.path.join(ROOT, "Sources", "Manual", "Integrating.md")
 
 @unittest.skipUnless(shutil.which("protoc"), "there is no protoc")
 class Integrating(RunningNetwork):
+    trial_because = "the page founds a trial network"
+
     def setUp(self):
         with open(PAGE, encoding="utf-8") as file:
             blocks = re.findall(r"```python\n(.*?)```", file.read(), re.DOTALL)

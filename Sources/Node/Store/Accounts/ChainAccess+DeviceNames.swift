@@ -32,6 +32,7 @@ extension ChainAccess {
     /// Nil for a key of the owner, of its delegate, or of an attestor who compares files with its
     /// readings. The initiative's keys count if they may read profiles, which hold the names.
     package func refusal(ofNamesOf owner: AccountID, to key: PublicKey) throws -> RefusalCode? {
+        guard try account(owner) != nil else { return .accountUnknown }
         guard let value = try message(ProtoKeyValue.self, for: .key(key)) else {
             return .unknownKey
         }

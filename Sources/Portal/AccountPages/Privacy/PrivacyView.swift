@@ -24,8 +24,8 @@ enum PrivacyView {
             tr("A device’s owner, type, capacity, commissioning date and position to about 1 km."),
             tr(
                 """
-                Hashes of a device’s name and meter number. A short name can be guessed from its \
-                hash, so never name a device after a person.
+                Hashes of a device’s name and meter number. Strangers can test a guess of the \
+                meter number, and of a name that an older program registered.
                 """
             ),
             tr(

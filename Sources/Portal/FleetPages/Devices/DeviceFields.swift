@@ -31,11 +31,7 @@ enum DeviceFields {
         let grid = [("", choose), ("false", Phrase("No")), ("true", Phrase("Yes"))]
         let name = HTML.FormField(
             "externalId", tr("Device name"),
-            hint: tr(
-                """
-                As in your files of readings: ROOF-1. Never a person’s name or phone number: the \
-                ledger keeps a hash of it forever, and such a name can be guessed from that.
-                """))
+            hint: tr("As in your files of readings: ROOF-1."))
         return [
             name, .init("countryCode", tr("Country"), hint: tr("Its code or name: KEN or Kenya.")),
         ]

@@ -104,7 +104,7 @@ struct DeviceSale: VisitorPage {
             .init("sold", tr("The seller’s device"), hint: tr("Its number, such as D5.")),
             .init(
                 "ownName", tr("Device name"),
-                hint: tr("As in your files of readings. Never a person’s name or phone number.")),
+                hint: tr("As in your files of readings: ROOF-1.")),
         ]
         if problems["accept"] != nil, values["do"] == takeOverName {
             fields.append(DeviceFields.confirmation)

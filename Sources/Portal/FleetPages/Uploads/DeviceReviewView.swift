@@ -59,12 +59,6 @@ struct DeviceReviewView {
         }
         return .card(
             tr("Preview of the first rows"),
-            note: tr(
-                """
-                Do not name devices after people or phone numbers. The ledger keeps a hash of \
-                each name forever, and such a name can be guessed from that.
-                """
-            ),
             .table(
                 tr("Devices in the file"),
                 [

@@ -97,7 +97,7 @@ struct IssueCommand: AsyncParsableCommand {
 
     /// The rows of the files that the entry recorded, in the entry's order.
     private func rowsOfFiles(recordedBy entry: LogIndex) async throws -> [ReadRow] {
-        var recorded = RecordedReads(client: signing.client, owner: try signing.account())
+        var recorded = RecordedReads(client: try signer().client, owner: try signing.account())
         var rows: [UInt64: ReadRow] = [:]
         for file in files {
             var reads = try ReadRows(

@@ -47,7 +47,11 @@ package struct DeviceNaming: Sendable {
 
     private static func obstacle(in response: V1.NameSecrets.Item) -> ClientFailure? {
         if let number = response.refusal {
-            return .refused(FailureReason(RefusalCode(number: number) ?? .notAuthorised))
+            let code: RefusalCode = RefusalCode(number: number) ?? .notAuthorised
+            let absence: Phrase = Phrase(
+                "There is no account {account}.",
+                ["account": AccountID(response.account).description])
+            return .refused(FailureReason(code, code == .accountUnknown ? absence : nil))
         }
         guard let device = response.unknownSecretDevice.map({ DeviceID($0) }) else { return nil }
         return .failed(
