@@ -107,9 +107,7 @@ struct TokenRoutes: Sendable {
         route(.get, "\(acting)/notifications") { try await NoticesResponse($0, portal: address) }
         route(.get, JobResponse.path("{id}")) { try JobResponse(await $0.job(), files: jobs.files) }
         let refused: RouterPath = .init(JobResponse.refusedRowsPath("{id}"))
-        router.get(refused) { request, context in
-            try await respond { try await refusedRows(request, context.parameters) }
-        }
+        router.get(refused) { try await refusedRows($0, $1.parameters) }
     }
 
     private func refusedRows(_ request: Request, _ parameters: Parameters) async throws -> Response
@@ -124,6 +122,8 @@ struct TokenRoutes: Sendable {
             return Download(bytes, name: "refused-\(job.id).csv").response()
         } catch is TokenProblem {
             return missing
+        } catch is KeyIsPaused {
+            return TokenProblem(.serviceUnavailable, KeyIsPaused.phrase.description).response
         }
     }
 
