@@ -276,6 +276,15 @@ class StandingTests(PortalNetwork):
             self.assertNotIn(fact, self.text(f"/verifications/{self.entries[5]}"))
             self.assertIn(fact, self.text(f"/verifications/{self.entries[6]}"))
 
+    def test_a_saved_statement_holds_and_is_good_only_without_a_fault(self):
+        redemptions = self.get("/v1/redemptions")["items"]
+        self.assertGreater(len(redemptions), 5)
+        for redemption, language in zip(redemptions, itertools.cycle(("en", "es", "fr"))):
+            page = self.network.get(f"/redemptions/{redemption['entry']}?lang={language}")[1].decode()
+            result = self.verified(self.write("saved.html", page), "--genesis", self.path("net/genesis.json"))
+            verdict = "good" if redemption["standing"] == "redeemed" else "faulty"
+            self.assertEqual(result["verdict"], verdict, result["pageDifference"])
+
     def test_offers_and_statements_show_their_faults(self):
         buyer, seller = self.member("buyer", self.buyer), self.member("seller", self.school)
         for offer in self.get("/v1/offers")["items"]:

@@ -559,7 +559,7 @@ class VerificationPageTests(RunningNetwork):
         genesis = pathlib.Path(self.genesis).read_bytes()
 
         def assert_verdict(page, verdict, name=""):
-            report = self.judge(page, verdict == "good", name)
+            report = self.judge(page, verdict != "invalid", name)
             self.assertEqual(report["verdict"], verdict, name)
             self.assertEqual(verify_proofs.Proof(page, genesis).run().verdict, verdict, name)
 
