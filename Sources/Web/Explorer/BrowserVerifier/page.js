@@ -244,7 +244,7 @@ function showProof(report, sources) {
   tell(tone,
     element("h2", {}, headline),
     element("p", { class: "lead", id: "sentence" }, ...lead),
-    ...(report.holds ? evidenceLines(report.statement) : []), ...shownFields(report.disclosed));
+    ...(report.holds ? evidenceLines(report) : []), ...shownFields(report.disclosed));
   result.replaceChildren(
     ...(hasWrongFile(report) ? [element("p", { class: "note", id: "advice" },
       tr("Check that each file is in its own field, and that both are from one network. Use the "

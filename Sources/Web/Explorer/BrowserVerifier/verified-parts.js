@@ -111,9 +111,10 @@ function standingLines(statement) {
 }
 
 /** What a buyer wants to know first, in a line each. */
-export function evidenceLines(statement) {
-  const { verifications, frozen, certificates, registryRetirements, lots, standing } = statement;
-  const tone = FAULTS.includes(standing) ? "waiting" : "good";
+export function evidenceLines(report) {
+  const { statement } = report;
+  const { verifications, frozen, certificates, registryRetirements, lots } = statement;
+  const tone = fileVerdict(report) === "faulty" ? "waiting" : "good";
   const isSpent = lots.length > 0 && lots.every(({ status }) => SPENT.includes(status));
   return [
     ...(frozen.length > 0 ? [frozenLine(statement, isSpent)] : []),
