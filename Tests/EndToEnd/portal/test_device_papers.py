@@ -33,7 +33,7 @@ class DevicePaperTests(PortalNetwork):
             return re.search(r'name="seen" value="([\d ]+)"', page)[1]
 
         seen = figures(user.ask("GET", job)[2])
-        self.assertRegex(seen, " 60000 60000 0 0 0 0$")
+        self.assertRegex(seen, " 0 0 60000 0 0 0$")
         self.drec("review", "approve", papers, "--from", str(start - datetime.timedelta(1)), *auditor)
         before = self.network.get("/v1/transactions?limit=1")
         status, _, preview = user.ask("POST", job, {"seen": seen})
