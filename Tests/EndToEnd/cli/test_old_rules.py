@@ -7,7 +7,7 @@ import tarfile
 from harness import processes
 from harness.attested_network import AttestedNetwork
 from harness.proxy import Proxy
-from harness.running_network import FAILED, REFUSED, USAGE
+from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 from harness.settings import RELEASED, ROOT
 from harness.single_node import Network
 
@@ -35,6 +35,8 @@ class StoredNetwork(AttestedNetwork):
 
 
 class BeforeTheVoteTests(StoredNetwork):
+    verified = RunningNetwork.verified
+
     def test_queries_backups_and_the_vote_work_and_all_other_work_names_the_vote(self):
         project, june, july = self.ids["NJ-4711"]
         drecs = f"DREC{self.ids['ORDER'][0]}-2025-1"
