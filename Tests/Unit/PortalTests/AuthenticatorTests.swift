@@ -45,7 +45,11 @@ final class AuthenticatorTests {
         let authenticator = Authenticator(
             try PortalContext(folder: folder, client: NodeClient(transport: node)))
         let store = authenticator.store
-        let code = try await authenticator.keep(Sample.signingKey(1), of: Sample.own, for: "Ann")
+        let sponsor = try Signer(
+            client: NodeClient(transport: node), account: .initiative, keys: [Sample.signingKey(2)],
+            path: "sponsor.key")
+        let code = try await authenticator.keep(
+            Sample.signingKey(1), of: Sample.own, for: "Ann", by: sponsor)
         let cookie = try await Language.$current.withValue(.pseudo) {
             try await authenticator.join(
                 code, as: Credentials(login: "ann", name: "Ann", password: "any"))
