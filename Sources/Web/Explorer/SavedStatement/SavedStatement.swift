@@ -7,6 +7,7 @@ package import Verifier
 /// Every element and every line must fit ``StatementRules``. A proof has no names of accounts and
 /// no details of devices, so a checksum of the whole text shows edits to those.
 package struct SavedStatement {
+    /// The result of a check that found something.
     package enum Finding {
         /// The first thing on the page that the proof does not support.
         case difference(String)
