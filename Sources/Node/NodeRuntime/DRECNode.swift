@@ -55,8 +55,8 @@ package struct DRECNode: Sendable {
         genesis: GenesisDocument, store: ChainStore, profiles: ProfileStore,
         authority: Authority?, peers: PeerSettings? = nil, logKey: SigningKey? = nil,
         checkpointFile: String? = nil, restoreMarker: String? = nil,
-        audience: ProfileAudience = ProfileAudience(),
-        version: String, limits: NodeLimits = NodeLimits(), shares: ShareBook = ShareBook(),
+        audience: ProfileAudience = ProfileAudience(), version: String,
+        limits: NodeLimits = NodeLimits(), shares: ShareBook = ShareBook(),
         environment: NodeEnvironment, logger: Logger
     ) throws {
         if let authority { try DRECNode.requireBlocks(in: store, of: authority, logger) }
@@ -64,10 +64,8 @@ package struct DRECNode: Sendable {
         let checked = CheckedTransactions(store: store)
         let signers = KnownSigners()
         let admission = Admission(shares: shares, store: store, time: environment.time)
-        health = Self.health(environment, inbox, limits)
         let voter: PublicKey? = authority == nil ? nil : peers?.tlsKey.publicKey
-        health.members.identify(authority: voter, source: audience.source)
-
+        health = Self.health(environment, inbox, limits, voter: voter, source: audience.source)
         let exchange = ProfileExchange(network: genesis.hash, store: store, profiles: profiles)
         let (questions, shelf, mailbox) = (ProfileQuestions(), CosignatureShelf(), ErasureMailbox())
         let seeds: NameSeeds = .init(
@@ -82,20 +80,17 @@ package struct DRECNode: Sendable {
                 $0, genesis, try store.authorities(), reception, version, environment, logger)
         }
         gateway = NodeGateway(
-            network: NetworkIdentity(
-                name: genesis.name, hash: genesis.hash, genesis: genesis.json.canonicalBytes),
-            store: store, profiles: profiles, inbox: inbox, checked: checked, signers: signers,
-            health: health, version: version, environment: environment, peering: peering,
-            gate: ReadGate(limit: limits.reads), shelf: shelf, audience: audience,
-            admission: admission, restoreGate: RestoreGate(marker: restoreMarker),
-            nameRegistry: NameRegistry(seeds))
+            network: Self.identity(genesis), store: store, profiles: profiles, inbox: inbox,
+            checked: checked, signers: signers, health: health, version: version,
+            environment: environment, peering: peering, gate: ReadGate(limit: limits.reads),
+            shelf: shelf, audience: audience, admission: admission,
+            restoreGate: RestoreGate(marker: restoreMarker), nameRegistry: NameRegistry(seeds))
         if peers == nil { gateway.restoreGate.open() }
         cosigner = LogCosigner(
             origin: Checkpoint.origin(name: genesis.name, network: genesis.hash), key: logKey,
             store: store, health: health, shelf: shelf, peering: peering, file: checkpointFile,
             limits: limits, environment: environment, logger: logger)
-        // What others ask is answered only where somebody said so: authorities, and an observer
-        // that knows its member.
+        // Private data is followed only by authorities, and by an observer that knows its member.
         let pause = limits.profilePauseMilliseconds
         let isTold = authority != nil || audience.source != nil
         follower = peering.flatMap { peering in
@@ -107,8 +102,7 @@ package struct DRECNode: Sendable {
         erasures = peering.map { [gateway] in
             ErasureFollower(
                 gateway: gateway, exchange: exchange, mailbox: mailbox, audience: audience,
-                isTold: isTold,
-                peering: $0, pauseMilliseconds: pause, logger: logger)
+                isTold: isTold, peering: $0, pauseMilliseconds: pause, logger: logger)
         }
         driver = ReplicaDriver(
             store: store, safety: authority?.safety, network: genesis.hash,
@@ -133,10 +127,16 @@ package struct DRECNode: Sendable {
             vault: vault, market: market, keeper: CopyKeeper(vault), logger: logger)
     }
 
-    private static func health(_ environment: NodeEnvironment, _ inbox: Inbox, _ limits: NodeLimits)
-        -> NodeHealth
-    {
+    private static func identity(_ genesis: GenesisDocument) -> NetworkIdentity {
+        .init(name: genesis.name, hash: genesis.hash, genesis: genesis.json.canonicalBytes)
+    }
+
+    private static func health(
+        _ environment: NodeEnvironment, _ inbox: Inbox, _ limits: NodeLimits, voter: PublicKey?,
+        source: PublicKey?
+    ) -> NodeHealth {
         let health: NodeHealth = .init(uptime: environment.uptime)
+        health.members.identify(authority: voter, source: source)
         health.whenStopping { [deadlines = inbox.deadlines] in
             deadlines.shorten(to: .milliseconds(limits.stopMilliseconds))
         }
