@@ -16,6 +16,7 @@ class AttestedNetwork(FieldAssertions):
     """A developer A2, a buyer A3, an auditor A4, a metering operator A5 and a registrar A6."""
 
     drec, json, rows, write = RunningNetwork.drec, RunningNetwork.json, RunningNetwork.rows, RunningNetwork.write
+    verified = RunningNetwork.verified
 
     @classmethod
     def setUpClass(cls):

@@ -152,7 +152,7 @@ class ReportPageTests(ClaimNetwork):
     def test_caveats_come_first_and_each_outcome_is_accessible(self):
         self.redeem_by_hand(f"{self.school()}-1")
         earlier = self.claim(nairobi(3000))["claim"]
-        self.claim(hours("Nairobi,KEN", "2026-06-01T06:00Z", [2000] * 3))
+        self.claim(hours("Mombasa,KEN", "2026-06-01T06:00Z", [2000] * 3))
         caveats = unrecorded(self.files, self.genesis.read_bytes())
         for width, scheme in [(390, "dark"), (1280, "light")] + [(390, "light"), (1280, "dark")] * bool(PICTURES):
             self.open(viewport={"width": width, "height": 800}, color_scheme=scheme, bypass_csp=True)
