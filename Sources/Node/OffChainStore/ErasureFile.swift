@@ -1,7 +1,7 @@
 import Foundation
 package import Primitives
 
-/// A file of erasures, one a line. Each line starts with a checksum, so damage costs only that line.
+/// A file of erasures, one a line. Each line has a checksum, so damage costs only that line.
 package struct ErasureFile: Sendable {
     /// Its folder beside the backups. It is hidden, so that scripts do not take it for a backup.
     package static let folderName: String = ".erasures"

@@ -37,8 +37,9 @@ import Testing
         try queue.write { db in
             for (id, order) in orders.enumerated() {
                 try db.execute(
-                    sql:
-                        "INSERT INTO standing_order VALUES (?, ?, randomblob(32), x'', ?, '', 0, '')",
+                    sql: """
+                        INSERT INTO standing_order VALUES (?, ?, randomblob(32), x'', ?, '', 0, '')
+                        """,
                     arguments: [id, order.0, order.1])
             }
         }

@@ -14,7 +14,7 @@ extension TestMember {
         clock.advance(seconds: 2)
     }
 
-    /// The owner's roof gives 40 kWh on each of the last days, and the owner asks for its allowance.
+    /// The owner's roof gives 40 kWh on each of the last days, and it asks for its allowance.
     func submit(lastDays count: Int) async throws -> String {
         let rows = (1...count).reversed().map { "roof,\(ago($0)),\(ago($0 - 1)),40000\n" }
         try write("device,start,end,wh\n" + rows.joined(), to: "readings.csv")

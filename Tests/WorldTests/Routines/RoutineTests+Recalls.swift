@@ -169,7 +169,9 @@ extension RoutineTests {
         try await TestMember.run { member in
             let recall = try await member.openRecall(until: "") {
                 let page = try await member.number(
-                    "project publish --name Roof --devices D1 --price 9 --currency EUR --consent yes",
+                    """
+                    project publish --name Roof --devices D1 --price 9 --currency EUR --consent yes
+                    """,
                     as: .owner)
                 let sale = try await member.number(
                     "sale request --project \(page) --billing Acme --quantity 15", as: .buyer)

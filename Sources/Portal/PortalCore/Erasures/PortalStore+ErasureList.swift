@@ -5,7 +5,8 @@ import Primitives
 /// The portal's part of the node's list of erasures.
 ///
 /// An entry is a kind, an id and a random number. The table `erased` has the entries that this
-/// database has made or repeated. It is therefore older than any other entry, and repeats each once.
+/// database has made or repeated. It is therefore older than any other entry, and repeats each
+/// once.
 extension PortalStore {
     /// Passes every entry to the node's list: the stored ones now, and new ones at their commit.
     package func listErasures(to add: @escaping @Sendable ([String]) -> Void) throws {
@@ -31,9 +32,10 @@ extension PortalStore {
         }
     }
 
-    /// Repeats the erasures that are newer than this database. Call it before ``listErasures(to:)``.
+    /// Repeats the erasures that are newer than this database. Call it before
+    /// ``listErasures(to:)``.
     ///
-    /// - Parameter files: for each kind of data that is kept in files, a function that deletes them.
+    /// - Parameter files: for each kind of data that is in files, a function that deletes them.
     /// - Returns: whether there were any.
     package func repeatErasures(
         _ entries: [String], files: [String: @Sendable (_ id: String) throws -> Void]

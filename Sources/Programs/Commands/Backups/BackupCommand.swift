@@ -98,8 +98,7 @@ struct BackupCommand: AsyncParsableCommand {
                 + "\(manifest.height), \(check.problems.isEmpty ? "checked" : "incomplete")")
         guard check.absentKeys.isEmpty, let place = keys ?? saved?.directory else { return }
         let names: String = manifest.keys.map(\.path).joined(separator: ", ")
-        Output.line(
-            "\(place): \(names)\(keys == nil ? ", saved earlier" : ""). Store it apart from the backup"
-        )
+        let age: String = keys == nil ? ", saved earlier" : ""
+        Output.line("\(place): \(names)\(age). Store it apart from the backup")
     }
 }

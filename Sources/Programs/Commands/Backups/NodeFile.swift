@@ -6,6 +6,11 @@ import Primitives
 
 /// What a backup knows about each of a node's files, by its path in a restored directory.
 enum NodeFile {
+    /// Decodes from any well-formed JSON.
+    private struct AnyJSON: Decodable {
+        init(from decoder: any Decoder) {}
+    }
+
     private static let portalKeyBytes: Int = 32
 
     /// Reads a file that is not a database as the node would.
@@ -37,9 +42,9 @@ enum NodeFile {
             }
         case _ where path.hasSuffix(".json"):
             let bytes: Data = try Data(contentsOf: URL(filePath: source))
-            guard
-                (try? JSONSerialization.jsonObject(with: bytes, options: .fragmentsAllowed)) != nil
-            else { throw ClientFailure.failed("it is not JSON") }
+            guard (try? JSONDecoder().decode(AnyJSON.self, from: bytes)) != nil else {
+                throw ClientFailure.failed("it is not JSON")
+            }
         default: try BackupFile.read(source)
         }
     }

@@ -115,23 +115,7 @@ package struct NodeConfiguration: Equatable, Sendable {
         var written: [String: CanonicalJSON] = [:]
         if let file { written = try settings(in: file, &problems) }
         var reader = SettingReader(
-            config: ConfigReader(providers: [
-                InMemoryProvider(
-                    name: "flags",
-                    values: Dictionary(
-                        uniqueKeysWithValues: flags.map { name, value in
-                            (
-                                AbsoluteConfigKey(ConfigKey("node.\(name)")),
-                                ConfigValue(.string(value), isSecret: false)
-                            )
-                        })),
-                EnvironmentVariablesProvider(
-                    environmentVariables: Dictionary(
-                        uniqueKeysWithValues: own.map {
-                            (String($0.key.dropFirst("DREC_".count)), $0.value)
-                        })),
-            ]).scoped(to: "node"),
-            written: written,
+            config: config(flags: flags, environment: own), written: written,
             folder: file.map { URL(fileURLWithPath: $0).deletingLastPathComponent().path } ?? ".",
             requiresFiles: requiresFiles, problems: problems.sorted())
         let configuration = NodeConfiguration(
@@ -163,6 +147,27 @@ package struct NodeConfiguration: Equatable, Sendable {
                     + reader.problems.joined(separator: "\n  "))
         }
         return configuration
+    }
+
+    private static func config(flags: [String: String], environment: [String: String])
+        -> ConfigReader
+    {
+        ConfigReader(providers: [
+            InMemoryProvider(
+                name: "flags",
+                values: Dictionary(
+                    uniqueKeysWithValues: flags.map { name, value in
+                        (
+                            AbsoluteConfigKey(ConfigKey("node.\(name)")),
+                            ConfigValue(.string(value), isSecret: false)
+                        )
+                    })),
+            EnvironmentVariablesProvider(
+                environmentVariables: Dictionary(
+                    uniqueKeysWithValues: environment.map {
+                        (String($0.key.dropFirst("DREC_".count)), $0.value)
+                    })),
+        ]).scoped(to: "node")
     }
 
     /// The settings of a file by their keys; what is none of them is added to the problems.

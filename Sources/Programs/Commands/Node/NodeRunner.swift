@@ -31,10 +31,7 @@ enum NodeRunner {
         try FileOwner.check(configuration.data)
         let lock = try DirectoryLock(directory: configuration.data)
         locked()
-        let files = FileWatch(
-            data: configuration.data,
-            needsBackups: configuration.portal != nil || configuration.peers == nil
-                || configuration.voteKey != nil)
+        let files: FileWatch = fileWatch(configuration)
         let shares = ShareBook(configuration.shares)
         let genesis = try GenesisFile.load(configuration.genesis)
         let store = try openChain(in: configuration.data, genesis, logger)
@@ -83,6 +80,13 @@ enum NodeRunner {
         limit.isOver()
         logger.info("stopped")
         withExtendedLifetime(lock) {}
+    }
+
+    private static func fileWatch(_ configuration: NodeConfiguration) -> FileWatch {
+        FileWatch(
+            data: configuration.data,
+            needsBackups: configuration.portal != nil || configuration.peers == nil
+                || configuration.voteKey != nil)
     }
 
     private static func checks(

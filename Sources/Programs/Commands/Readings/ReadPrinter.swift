@@ -138,27 +138,7 @@ struct ReadPrinter: RowPrinter {
                     + (title?.description ?? "cannot be read, or of an unknown meter")
             }
         }
-        if totals.issuedAfterWaiting > 0 {
-            text += "\n\(totals.issuedAfterWaiting) Wh that waited are issued too."
-        }
-        if totals.declaredWattHours > 0 {
-            text +=
-                """
-                \n\(totals.declaredWattHours) Wh have no approval, and get the lowest grade for \
-                good:
-                """
-                + " declared."
-        }
-        if totals.waitingWattHours > 0 {
-            text +=
-                "\n\(totals.waitingWattHours) Wh are issued once a reviewer approves the devices. "
-                + "Send their papers with: drec document send"
-            if let allowance = totals.allowanceWattHours {
-                text +=
-                    "\nOr issue up to \(allowance) Wh now, with the lowest grade for good: "
-                    + "drec issue --all --declared"
-            }
-        }
+        text += approvalLines(totals)
         for number in totals.pausingRecalls.map(\.rawValue) {
             text += "\nRecall \(number) pauses some of your devices. See: drec recall list"
         }
@@ -177,5 +157,27 @@ struct ReadPrinter: RowPrinter {
                 + "already recorded"
         }
         return text + (totals.accepted == 0 && !totals.hasWithdrawn ? "\nnothing changed" : "")
+    }
+
+    private func approvalLines(_ totals: ReadTotals) -> String {
+        var text: String = ""
+        if totals.issuedAfterWaiting > 0 {
+            text += "\n\(totals.issuedAfterWaiting) Wh that waited are issued too."
+        }
+        if totals.declaredWattHours > 0 {
+            text +=
+                "\n\(totals.declaredWattHours) Wh have no approval, and get the lowest grade for "
+                + "good: declared."
+        }
+        guard totals.waitingWattHours > 0 else { return text }
+        text +=
+            "\n\(totals.waitingWattHours) Wh are issued once a reviewer approves the devices. "
+            + "Send their papers with: drec document send"
+        if let allowance = totals.allowanceWattHours {
+            text +=
+                "\nOr issue up to \(allowance) Wh now, with the lowest grade for good: "
+                + "drec issue --all --declared"
+        }
+        return text
     }
 }

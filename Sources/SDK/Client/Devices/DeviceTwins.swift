@@ -88,7 +88,7 @@ struct DeviceTwins {
         return doubts + [twin.doubt]
     }
 
-    /// From 10 kW up any device of the same likeness counts; below, only another owner's active one.
+    /// From 10 kW up any such device counts; below, only another owner's active one.
     private func repeats(_ twin: Twin, _ details: ProtoDeviceDetails) -> Bool {
         details.capacityWatts >= PlantLikeness.distinctWatts || twin.owner != owner && twin.isActive
     }
