@@ -131,7 +131,8 @@ import Wire
         let time = CanonicalJSON.string(Timestamp(Self.start).description)
         let escrow: CanonicalJSON = [
             "entry": 2, "request": 1, "seller": "A2", "buyer": "A3", "status": "delivered",
-            "kilowattHours": 5_000, "ranges": [], "opened": time, "payBy": time, "closed": time,
+            "kilowattHours": 5_000, "ranges": [], "opened": time, "closed": time,
+            "payBy": .string(Timestamp(Self.start + 7 * Self.day).description),
             "paid": isReported ? time : .null,
         ]
         var documents = [try document(1, by: 3, terms)]
