@@ -54,11 +54,12 @@ import Workflows
     }
 
     @Test(arguments: [
-        (100, "DREC101-2025-1..100", nil), (101, "DREC102-2025-1..101", "outside the market of"),
-        (1_001, "DREC101-2024-1..1001", "outside the period of"),
+        ("100", "DREC101-2025-1..100", nil),
+        ("101", "DREC102-2025-1..101", "outside the market of"),
+        ("1001&year=2024", "DREC101-2024-1..1001", "outside the period of"),
     ])
-    func `a redemption prefers its year and country, and warns otherwise`(
-        amount: Int, range: String, warning: String?
+    func `a redemption takes its year, prefers its country, and warns otherwise`(
+        amount: String, range: String, warning: String?
     ) async throws {
         let review = try await preview("\(claim)&period=2025&amount=\(amount)")
         let view = CertificateReviewView(
@@ -90,8 +91,9 @@ import Workflows
                     "deed=use&amount=1.5&period=2025-13",
                     [.amount, .beneficiary, .purpose, .location, .period]
                 ),
-                ("\(claim)&amount=6001&period=2026-07", [.amount, .period]),
-                ("\(claim)&amount=6000&period=2026-06", []),
+                ("\(claim)&amount=1&period=2026-07", [.period]),
+                ("\(claim)&amount=1001&period=2025", [.amount]),
+                ("\(claim)&amount=5000&year=2024&period=2026-06", []),
                 ("\(claim)&amount=1&period=\(Int.max)", [.period]),
                 (
                     "deed=retire&amount=1&made=Atlantis&madeBy=x&year=y",

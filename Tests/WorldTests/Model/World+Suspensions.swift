@@ -39,7 +39,10 @@ extension World {
         let ofPlants = energy(of: devices.filter { suspendedDevices.contains($0.id) })
             .subtracting(state.noted("madeGood"))
         let ofImpostors = energy(of: devices.filter { impostors.contains($0.owner) })
-        return (ofPlants + ofImpostors + state.noted("reviewerBanned")).merged
+        let accused =
+            state.recalls.filter { $0.status == "open" }.flatMap(\.ranges)
+            + state.noted("recallProposed")
+        return (ofPlants + ofImpostors + accused + state.noted("reviewerBanned")).merged
     }
 
     /// A sale is delivered whole, so a buyer who is owed its recalled part gets the rest, too.
