@@ -111,6 +111,7 @@ struct ConfigurationTests {
             "portal.mail": key, "portal.mailFrom": "portal@south.example",
             "portal.contact": "South, help@south.example", "portal.webhooks": "public",
             "limits.proxies": "172.18.0.0/16, 10.0.0.1",
+            "metrics.host": "0.0.0.0", "metrics.port": "8083",
         ]
         for share in Share.allCases { values["shares.\(share)"] = "6" }
         #expect(Set(values.keys) == Set(NodeConfiguration.settings.keys))
