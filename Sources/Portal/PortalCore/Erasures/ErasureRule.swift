@@ -1,3 +1,5 @@
+import Primitives
+
 /// A kind of data that users erase in the portal, and how a restored database erases it again.
 ///
 /// A trigger notices the erasure, so no page, route or command can forget to list it.
@@ -74,6 +76,18 @@ struct ErasureRule: Sendable {
             kind: "source", event: "DELETE ON connection",
             id: "json_extract(old.keys, '$[0]')",
             statements: ["DELETE FROM connection WHERE json_extract(keys, '$[0]') = ?1"]),
+        // The delegate who confirms a restored order cannot know that its client has ended it.
+        ErasureRule(
+            kind: "order", event: "DELETE ON standing_order", id: "hex(old.public_key)",
+            statements: [
+                """
+                INSERT OR IGNORE INTO former_key (public_key, account, name, kind)
+                SELECT public_key, account, '', iif(next = \(Timestamp.maximum.rawValue),
+                    \(KeyHolder.Kind.standingApproval.rawValue), \(KeyHolder.Kind.order.rawValue))
+                FROM standing_order WHERE \(isKey("public_key"))
+                """,
+                "DELETE FROM standing_order WHERE \(isKey("public_key"))",
+            ]),
         ErasureRule(
             kind: "webhook", event: "DELETE ON webhook", id: "hex(old.maker) || '-' || old.id",
             statements: ["DELETE FROM webhook WHERE hex(maker) || '-' || id = ?1"]),
