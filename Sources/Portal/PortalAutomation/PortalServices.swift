@@ -46,31 +46,41 @@ package struct PortalServices: Service {
         erasures = FollowErasures(jobs, node)
         restoration = Restoration(authenticator, erasures, node)
         scheduler.add(restoration)
+        addRoutines(children, otherTask: otherTask)
+    }
 
-        for size in RecordUploads.Size.allCases {
-            scheduler.add(RecordUploads(size, jobs, children, otherTask: otherTask))
+    private func addRoutines(
+        _ children: ChildRunner,
+        otherTask: @escaping @Sendable (_ job: Int64) async throws -> (any ChildTask)?
+    ) {
+        // A backup may hold orders and sources that were ended since.
+        func add(_ routine: some Routine) {
+            scheduler.add(routine) { [restoration] in try await restoration.finish() }
         }
-        scheduler.add(PullDatabases(jobs))
-        scheduler.add(RunConnections(connections))
-        scheduler.add(IssueReleased(context))
-        scheduler.add(RunOrders(context))
-        scheduler.add(ApproveProductLines(context))
-        scheduler.add(RecordPayments(jobs))
-        scheduler.add(claims)
-        scheduler.add(ScreenFleet(context: context, children: children))
-        scheduler.add(erasures)
-        scheduler.add(DeleteExpired(jobs: jobs))
-        scheduler.add(DeliverProfiles(jobs: jobs))
-        scheduler.add(LedgerFollower(context, node))
-        scheduler.add(
+        for size in RecordUploads.Size.allCases {
+            add(RecordUploads(size, jobs, children, otherTask: otherTask))
+        }
+        add(PullDatabases(jobs))
+        add(RunConnections(connections))
+        add(IssueReleased(context))
+        add(RunOrders(context))
+        add(ApproveProductLines(context))
+        add(RecordPayments(jobs))
+        add(claims)
+        add(ScreenFleet(context: context, children: children))
+        add(erasures)
+        add(DeleteExpired(jobs: jobs))
+        add(DeliverProfiles(jobs: jobs))
+        add(LedgerFollower(context, node))
+        add(
             Reminders(store: context.store, client: context.client, heldDocument: node.heldDocument)
         )
-        scheduler.add(OutageWatch(context.store, node.ledger))
-        scheduler.add(
+        add(OutageWatch(context.store, node.ledger))
+        add(
             NoticeDispatcher(
                 store: context.store, client: context.client, node: node, channels: channels))
         for medium in DeliveryQueue.Medium.allCases {
-            scheduler.add(DeliveryQueue(medium, context, channels))
+            add(DeliveryQueue(medium, context, channels))
         }
     }
 

@@ -12,7 +12,7 @@ package final class Scheduler: Service {
         let clock: WallClock
         let logger: Logger
         let hasTimers: Bool
-        let waitForNode: @Sendable () async throws -> Void
+        var waitForNode: @Sendable () async throws -> Void
     }
 
     static let queryTimeLimit: Duration = .seconds(600)
@@ -38,8 +38,17 @@ package final class Scheduler: Service {
     }
 
     /// Registers a routine. Call it before ``run()``.
-    package func add(_ routine: some Routine) {
-        runners.withLock { $0.append(RoutineRunner(routine, environment)) }
+    ///
+    /// - Parameter first: if the routine waits for the node, its items wait for this too.
+    package func add(
+        _ routine: some Routine, after first: @escaping @Sendable () async throws -> Void = {}
+    ) {
+        var own: Environment = environment
+        own.waitForNode = { [environment] in
+            try await environment.waitForNode()
+            try await first()
+        }
+        runners.withLock { $0.append(RoutineRunner(routine, own)) }
     }
 
     package func run() async {
