@@ -5,7 +5,7 @@ import Synchronization
 /// Withholds a restored node's profiles and documents until it has learned what was erased at the
 /// other members since its backup.
 final class RestoreGate: Sendable {
-    private static let waitingTime: Duration = .seconds(10)
+    static let waitingTime: Duration = .seconds(10)
     static let pause: Duration = .milliseconds(100)
 
     /// The file that keeps the gate closed across restarts; nil once it is open.
@@ -43,4 +43,18 @@ extension NodeGateway {
     ///
     /// - Throws: ``GatewayError`` if the other members do not answer it soon.
     package func awaitErasures() async throws { try await restoreGate.pass() }
+
+    /// Returns at once, except at an authority that has lost its votes and cannot tell yet whether
+    /// final blocks were lost with them.
+    ///
+    /// - Throws: ``GatewayError`` if it does not find out soon.
+    package func awaitCompleteChain() async throws {
+        let end: ContinuousClock.Instant = .now + RestoreGate.waitingTime
+        while health.operation.agreement?.ownIndex != nil, let silence = health.operation.silence {
+            guard .now < end else {
+                throw GatewayError.unavailable("this node was restored, and \(silence.reason)")
+            }
+            try await Task.sleep(for: RestoreGate.pause)
+        }
+    }
 }

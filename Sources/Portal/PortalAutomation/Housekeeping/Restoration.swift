@@ -21,11 +21,18 @@ package struct RestoreNote: Codable, Sendable {
 
     static func path(_ folder: String) -> String { folder + "/restored.json" }
 
+    /// A finished restore keeps its note here while it trusts the ledger to be complete.
+    private static func finishedPath(_ folder: String) -> String {
+        folder + "/restored-earlier.json"
+    }
+
     /// Nil if there is none. A damaged one counts as the worst case.
     package init?(in folder: String) {
-        guard let bytes = FileManager.default.contents(atPath: Self.path(folder)) else {
-            return nil
-        }
+        self.init(path: Self.path(folder))
+    }
+
+    private init?(path: String) {
+        guard let bytes = FileManager.default.contents(atPath: path) else { return nil }
         self =
             (try? JSONDecoder().decode(Self.self, from: bytes))
             ?? RestoreNote(time: Timestamp(0), isLedgerComplete: false)
@@ -33,6 +40,24 @@ package struct RestoreNote: Codable, Sendable {
 
     package func write(to folder: String) throws {
         try DurableFile.replace(Self.path(folder), with: Array(JSONEncoder().encode(self)))
+    }
+
+    /// Notes that the ledger has lost blocks. The operator may decide that only at a later start,
+    /// so a restore that has trusted the ledger begins again.
+    package static func noteLostBlocks(in folder: String) throws {
+        guard var note = RestoreNote(in: folder) ?? RestoreNote(path: finishedPath(folder)) else {
+            return
+        }
+        note.isLedgerComplete = false
+        try note.write(to: folder)
+    }
+
+    fileprivate func markFinished(in folder: String) throws {
+        let files: FileManager = .default
+        let finished: String = Self.finishedPath(folder)
+        if files.fileExists(atPath: finished) { try files.removeItem(atPath: finished) }
+        guard isLedgerComplete else { return try files.removeItem(atPath: Self.path(folder)) }
+        try files.moveItem(atPath: Self.path(folder), toPath: finished)
     }
 }
 
@@ -72,7 +97,8 @@ package final class Restoration: Routine {
             "DELETE FROM delivery WHERE webhook IS NOT NULL")
     }
 
-    /// Returns at once unless a restore is unfinished. No user may be let in before it returns.
+    /// Returns at once unless a restore is unfinished. No user may be let in before it returns,
+    /// and no routine may sign.
     ///
     /// - Throws: if the node cannot catch up with the others.
     package func finish() async throws {
@@ -90,7 +116,7 @@ package final class Restoration: Routine {
             for account in try await store.accountsWithKeys() {
                 try await finish(for: account, backup: Timestamp(found.time))
             }
-            try FileManager.default.removeItem(atPath: RestoreNote.path(context.folder))
+            try found.markFinished(in: context.folder)
             note.withLock { $0 = nil }
         }
     }

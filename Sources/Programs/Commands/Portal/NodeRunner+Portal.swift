@@ -26,17 +26,20 @@ extension NodeRunner {
         guard let portal = configuration.portal else { return nil }
         let host: DRECNode = ports.node
         let logger: Logger = ports.logger
-        let node: HostNode = HostNode(host, store, profiles)
+        let node: HostNode = HostNode(host, store, profiles) {
+            // Restored authorities can agree on a chain that lacks the blocks which ended access.
+            guard configuration.signingWord?.givesUpLostBlocks == false,
+                RestoreNote(in: PortalFiles.folder(configuration.data)) != nil
+            else { return }
+            try await host.gateway.awaitCompleteChain()
+        }
         let context: PortalContext = try PortalFiles.open(
             configuration, shares: ports.shares,
             survey: StoredSurvey(store: store, clock: .command),
             pass: host.gateway.portalPass, logger: logger)
         try context.store.listErasures { erasures.add($0) }
-        if configuration.signingWord?.givesUpLostBlocks == true,
-            var note = RestoreNote(in: context.folder)
-        {
-            note.isLedgerComplete = false
-            try note.write(to: context.folder)
+        if configuration.signingWord?.givesUpLostBlocks == true {
+            try RestoreNote.noteLostBlocks(in: context.folder)
         }
         let channels: NotificationChannels = NotificationChannels(
             address: portal.link,
@@ -74,7 +77,11 @@ extension NodeRunner {
 }
 
 extension HostNode {
-    init(_ node: DRECNode, _ store: ChainStore, _ profiles: ProfileStore) {
+    /// - Parameter afterCatchUp: throws if the portal cannot rely on the chain yet.
+    init(
+        _ node: DRECNode, _ store: ChainStore, _ profiles: ProfileStore,
+        afterCatchUp: @escaping @Sendable () async throws -> Void = {}
+    ) {
         self.init(
             ledger: GatewayLedger(gateway: node.gateway),
             chain: StoredChain(
@@ -86,6 +93,7 @@ extension HostNode {
             catchUp: {
                 try await node.gateway.catchUp()
                 try await node.gateway.awaitErasures()
+                try await afterCatchUp()
             },
             erasedProfiles: { try await profiles.erasedRoots(unlessCount: $0) },
             devicesWithProfiles: { roots in
