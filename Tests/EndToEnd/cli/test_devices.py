@@ -74,8 +74,7 @@ class DeviceTests(RunningNetwork):
         self.drec(*table(("other", 100)), "--update", **doubt)
         self.drec(*table(("first", 100), ("again", 100)), **doubt)
         self.drec(*table(("east", 80), ("west", 80)), code=REFUSED, says="Line 2 has the same place")
-        for name in "pump-1", "pump-2":
-            register(name, "5", *seller)
+        pumps = [register(name, "5", *seller) for name in ("pump-1", "pump-2")]
         sizes = [device["capacityWatts"] for device in self.json("device", "list", "--owner", seller[3])["items"]]
         self.assertEqual(sorted(sizes), [5_000, 5_000, 80_000, 90_000, 100_000])
 
@@ -85,6 +84,13 @@ class DeviceTests(RunningNetwork):
         self.drec("device", "close", own, *buyer)
         self.drec("device", "take-over", first, *buyer)
         self.drec("device", "update", other, "--capacity-kw", "100", "--accept-doubts", *seller)
+
+        # A small plant's past could be submitted again after it was sold or closed.
+        self.drec("device", "sell", pumps[0], "--to", account, *seller)
+        self.drec("device", "close", pumps[1], *seller)
+        for owner in seller, buyer:
+            self.assertIn("has the same place", register("pump-3", "5", *owner, code=REFUSED))
+        self.drec("device", "take-over", pumps[0], *buyer)
 
     def test_a_small_device_is_placed_coarsely(self):
         device = self.device(self.developer, "small")

@@ -88,9 +88,11 @@ struct DeviceTwins {
         return doubts + [twin.doubt]
     }
 
-    /// From 10 kW up any such device counts; below, only another owner's active one.
+    /// Below 10 kW the owner's active devices do not count, since they may be one series. A closed
+    /// or sold one does: its past energy could be submitted again.
     private func repeats(_ twin: Twin, _ details: ProtoDeviceDetails) -> Bool {
-        details.capacityWatts >= PlantLikeness.distinctWatts || twin.owner != owner && twin.isActive
+        let isInSeries: Bool = twin.owner == owner && twin.isActive
+        return details.capacityWatts >= PlantLikeness.distinctWatts || !isInSeries
     }
 
     private func devices(of likeness: PlantLikeness) async throws -> [Twin] {
