@@ -35,6 +35,10 @@ class BulkPageTests(PortalNetwork):
         auditor = self.member("auditor", people["auditor"][1])
         self.assertIn("Compare all at once", auditor.ask("GET", "/my/attestations")[2])
         self.assertIn("This file is empty", auditor.upload("", kind="comparison")[2])
+        # A stranger could test guesses of devices' names.
+        stranger = self.member("stranger", self.register("developer")[1])
+        for asked in {"kind": "comparison"}, {"evidence": entries[0]}:
+            self.assertEqual(stranger.upload(HEADER + days[0], **asked)[0], 403)
         job = auditor.upload(HEADER + days[0] + days[1].replace("400000", "399999") + days[3], kind="comparison")[1]
         page = auditor.ask("GET", job)[2]
         for text in "Attest 1 entry", "399.999", f"/my/attestations/{entries[1]}":

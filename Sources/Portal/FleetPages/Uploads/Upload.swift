@@ -63,6 +63,7 @@ struct Upload: VisitorPage {
             evidence != nil || values["kind"] == Upload.comparisonKind
             ? .comparison : values["kind"] == "devices" ? .devices : .reads
         guard !visitor.roles.isDisjoint(with: kind.roles) else { return Upload.forbidden }
+        if kind == .comparison, try await !mayCompare(with: evidence) { return Upload.forbidden }
         var choices = kind == .reads ? try await rememberedChoices(for: file) : ReadChoices()
         choices.device = values.filled("device")
         choices.servesClients = visitor.uploadsForClients && kind != .comparison ? true : nil
@@ -71,6 +72,13 @@ struct Upload: VisitorPage {
             visitor.key.publicKey, choices, evidence: evidence)
         return .redirect(
             .job(id).with([(OwnerFilter.name, values.filled(OwnerFilter.name))]))
+    }
+
+    /// A comparison shows whether a guess of a device's name is right, so strangers get none.
+    private func mayCompare(with evidence: LogIndex?) async throws -> Bool {
+        if visitor.isAttestor { return true }
+        guard let evidence else { return false }
+        return try await client.find(.verification(evidence))?.account == visitor.account
     }
 
     private func rememberedChoices(for file: UploadForm.File) async throws -> ReadChoices {

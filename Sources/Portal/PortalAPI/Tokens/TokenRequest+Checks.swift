@@ -25,6 +25,10 @@ extension TokenRequest {
     /// Attests the waiting entries that agree with the attestor's own readings.
     func attest() async throws -> ResultResponse {
         let account: AccountID = try await account(requiringAnyOf: .attesting)
+        // The findings show whether a guess of a device's name is right.
+        guard try await context.client.get(.account(account)).kind.attests != nil else {
+            throw TokenProblem(.forbidden, "\(account) is not an attestor.")
+        }
         let query: FormValues = .init(encoded: http.uri.query ?? "")
         let known: [String] = ReadChoice.allCases.flatMap(\.fieldNames)
         if let other = query.filled.first(where: { !known.contains($0.name) }) {
