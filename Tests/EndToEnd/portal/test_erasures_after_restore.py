@@ -6,11 +6,13 @@ import shutil
 
 import pytest
 
-from harness.portal_client import PASSWORD, Client
+from harness.portal_client import APPLICANT, PASSWORD, Client
 from harness.portal_cluster import PortalCluster
 from harness.processes import poll
+from harness.webhook_receiver import Receiver
 
 SECRETS = {"Kisumu Lane 4", "Letter to withdraw", "PASSPORT-SCAN", "bo@solar.example", "Row to discard"}
+SECRETS |= {"hook-to-remove", "APPLICANT-PAPER"}
 
 
 @pytest.fixture
@@ -29,7 +31,7 @@ def troubles(site):
     return {trouble["kind"] for trouble in site.node.await_operation()["troubles"]}
 
 
-def test_no_backup_brings_erased_data_back(site):
+def test_no_backup_brings_erased_data_back(site, request):
     node, signer, folder = site.node, site.ledger.developer, pathlib.Path(site.folder)
     backups, keys = folder / "backups", folder / "backup keys"
     paper = folder / "passport.pdf"
@@ -43,11 +45,25 @@ def test_no_backup_brings_erased_data_back(site):
         site.drec("node", "restore", backups / name, "--keys", keys, "--to", to)
         return stored(to, SECRETS | {"Letter to keep"})
 
+    node.stop()
+    node.write(portal={"port": site.port, "sponsor": "A1", "webhooks": "any"})
+    site.start()
+    receiver = Receiver([])
+    request.addfinalizer(receiver.close)
+    address = f"http://127.0.0.1:{receiver.port}/hook-to-remove"
+    site.person.ask("POST", "/my/webhooks", {"do": "add", "url": address})
+    site.person.ask("POST", "/my/sources", {"vendor": "inbox:counters", "name": "Logger"})
+    applicant = Client(site.port)
+    applicant.form("/my/register", [("paper.pdf", b"%PDF-1.7 APPLICANT-PAPER")], **APPLICANT,
+                   legalName="Hill School", kind="developer", country="KEN", name="Amina",
+                   login="amina", password=PASSWORD)
     site.drec("account", "profile", "commit", "contact=Kisumu Lane 4", *signer)
     withdrawn, kept = send("Letter to withdraw", "--file", paper), send("Letter to keep", "--note", "It stays")
     link = site.drec("portal", "invite", "Bo", "--config", node.configuration, *signer).stdout
-    Client(site.port).ask("POST", "/my/join", {"code": link.strip().split("code=")[1], "login": "bo@solar.example",
-                                               "name": "Bo", "password": PASSWORD})
+    colleague = Client(site.port)
+    colleague.ask("POST", "/my/join", {
+        "code": link.strip().split("code=")[1], "login": "bo@solar.example", "name": "Bo",
+        "password": PASSWORD})
     job = site.person.upload("device,start,end,wh\nRow to discard,2024-01-01,2024-01-02,5\n", kind="reads")[1]
     for name in "monday", "tuesday":
         site.drec("node", "backup", backups / name, "--config", node.configuration, "--keys", keys)
@@ -60,6 +76,13 @@ def test_no_backup_brings_erased_data_back(site):
     (folder / "unmounted").rename(backups)
     poll("the end of the alert", lambda: "backup" not in troubles(site))
 
+    # A test puts the webhook in the name of another administrator.
+    [(webhook,)] = site.change_file("SELECT id FROM webhook")
+    for action in "test", "remove":
+        colleague.ask("POST", "/my/webhooks", {"do": action, "webhook": webhook})
+    [(source,)] = site.change_file("SELECT id FROM connection")
+    site.person.ask("POST", f"/my/sources/{source}", {"do": "delete", "sure": "yes"})
+    applicant.ask("POST", "/my/leave", {"again": "yes"})
     [(bo,)] = site.change_file("SELECT hex(public_key) FROM mailbox WHERE pending LIKE 'bo@%'")
     site.person.ask("POST", "/my/people", {"remove": bo.lower(), "sure": "yes"})
     site.person.ask("POST", job, {"do": "forget"})
@@ -69,6 +92,7 @@ def test_no_backup_brings_erased_data_back(site):
         (folder / name).mkdir()
     remains = shutil.move(node.directory, folder / "lost" / "remains")
     assert restore("monday", node.directory) == {"Letter to keep"}
+    assert site.change_file("SELECT id FROM connection") == []
 
     # Without the list beside the backups, the remains of the node have it.
     shutil.rmtree(backups / ".erasures")

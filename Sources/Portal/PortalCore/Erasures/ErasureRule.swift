@@ -88,9 +88,10 @@ struct ErasureRule: Sendable {
                 """,
                 "DELETE FROM standing_order WHERE \(isKey("public_key"))",
             ]),
+        // The encrypted secret begins with its nonce, which is random and never changes.
         ErasureRule(
-            kind: "webhook", event: "DELETE ON webhook", id: "hex(old.maker) || '-' || old.id",
-            statements: ["DELETE FROM webhook WHERE hex(maker) || '-' || id = ?1"]),
+            kind: "webhook", event: "DELETE ON webhook", id: "hex(substr(old.secret, 1, 16))",
+            statements: ["DELETE FROM webhook WHERE hex(substr(secret, 1, 16)) = ?1"]),
         ErasureRule(
             kind: "abuse-report", event: "DELETE ON report", id: "old.id || '-' || old.time",
             statements: ["DELETE FROM report WHERE id || '-' || time = ?1"]),
