@@ -186,3 +186,66 @@ def test_a_restore_revives_no_access_and_brings_newer_documents_back(site):
     assert "another password" in bo.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": PASSWORD})[2]
     bo.ask("POST", "/my/you", {"do": "password", "old": PASSWORD, "new": NEW_PASSWORD})
     assert bo.ask("GET", "/my/people")[0] == 200
+
+
+@pytest.mark.slow
+def test_restored_orders_wait_for_the_ledger_and_blocks_given_up_later_pause_all_access(site):
+    node, authorities = site.node, site.network.authorities
+    site.drec("account", "delegation", "set", site.buyer, "--roles", "trading",
+              *site.ledger.developer)
+    buyer = ["--key", f"{site.network.directory}/buyer.key", "--account", site.buyer]
+    delegate = join(site, node, "bea", buyer)
+    delegate.ask("POST", "/my/act", {"account": site.account})
+    delegate.ask("POST", "/my/orders", {"deed": "transfer", "share": "100", "to": site.buyer})
+    [(order,)] = site.change_file("SELECT lower(hex(public_key)) FROM standing_order")
+
+    def saved(member):
+        return [f"{site.folder}/{member.name}/monday", "--keys", f"{site.folder}/{member.name} key"]
+
+    def restore(*members):
+        for member in members:
+            member.kill()
+        for member in members:
+            shutil.rmtree(member.directory)
+            site.drec("node", "restore", *saved(member), "--to", member.directory)
+
+    def orders():
+        return site.change_file("SELECT id FROM standing_order")
+
+    def status():
+        return site.act("transfers", {}, "nothing")[0]
+
+    for member in authorities:
+        site.drec("node", "backup", *saved(member), "--config", member.configuration)
+    form = re.search(r'name="for" value="([^"]+)"', site.person.ask("GET", "/my/orders")[2])
+    site.person.ask("POST", "/my/orders", {"for": form.group(1), "end": order, "sure": "yes"})
+    assert orders() == []
+    restore(node)
+    assert orders() == []
+
+    # Without the list of erasures, only the ledger knows that the client has ended the order.
+    shutil.rmtree(node.directory)
+    shutil.rmtree(f"{site.folder}/{node.name}/.erasures")
+    site.drec("node", "restore", *saved(node), "--to", node.directory)
+    assert len(orders()) == 1
+    site.make_orders_due()
+    bought = site.bought(authorities[1])
+    site.start(["--resume-signing"])
+    assert poll("the portal opens", lambda: (found := status()) != 503 and found) == 422
+    site.network.await_same_head()
+    assert (orders(), site.bought()) == ([], bought)
+
+    # This portal has trusted the ledger, whose blocks are given up only now.
+    node.stop()
+    site.start(["--resume-signing", "--give-up-lost-blocks"])
+    assert "paused" in json.dumps(poll(
+        "the portal opens", lambda: site.change_file("SELECT 1 FROM paused_key")
+        and site.act("transfers", {}, "nothing")))
+
+    # Authorities that were all restored agree on a chain, but cannot know that it is complete.
+    restore(*authorities)
+    for member in authorities[1:]:
+        member.start(flags=["--resume-signing"])
+    site.start(["--resume-signing"])
+    poll("they hear each other", lambda: "lost their votes too" in node.said(200))
+    assert status() == 503
