@@ -45,9 +45,8 @@ final class AuthenticatorTests {
         let authenticator = Authenticator(
             try PortalContext(folder: folder, client: NodeClient(transport: node)))
         let store = authenticator.store
-        let sponsor = try Signer(
-            client: NodeClient(transport: node), account: .initiative, keys: [Sample.signingKey(2)],
-            path: "sponsor.key")
+        let sponsor = Signer(
+            client: NodeClient(transport: node), account: .initiative, keys: [], path: "")
         let code = try await authenticator.keep(
             Sample.signingKey(1), of: Sample.own, for: "Ann", by: sponsor)
         let cookie = try await Language.$current.withValue(.pseudo) {
