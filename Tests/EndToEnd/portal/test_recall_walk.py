@@ -55,6 +55,10 @@ class RecallWalkTests(PortalWalk):
             page.click("button:has-text('Propose the recall')")
             self.assertIn("Awaiting a second reviewer", page.inner_text("main"))
 
+            self.enter(page, f"hugo{mark}", owner)
+            self.menu(page, "Certificates")
+            self.assertIn("an undecided recall", page.inner_text("main"))
+
             self.enter(page, f"sam{mark}", confirmer)
             self.assertIn("1 recall is awaiting your decision", page.inner_text("main"))
             self.menu(page, "Reviews")

@@ -44,18 +44,21 @@ struct CertificatesView {
         return .stats(stats + [stat(.link(.statements, tr("Redeemed")), .redeemed)])
     }
 
+    /// The totals do not tell the causes of a fault apart, so each notice names all of them.
     private var faults: [HTML] {
-        [(Standing.Verdict.frozen, HoldingState.frozen), (.doubted, .doubted)].compactMap {
-            verdict, state in
+        let frozen = Phrase(
+            "Frozen energy was recalled or lacks valid evidence. It cannot be sold or redeemed.")
+        let doubted = Phrase(
+            """
+            Doubted energy is affected by an undecided recall, a suspension or a ban, or was \
+            counted before. It must not be sold or redeemed.
+            """)
+        let kinds: [(Standing.Verdict, HoldingState, Phrase)] = [
+            (.frozen, .frozen, frozen), (.doubted, .doubted, doubted),
+        ]
+        return kinds.compactMap { verdict, state, reason in
             let count = model.totals.held(state)
-            // The totals do not tell the two causes of a freeze apart.
-            let either: Phrase = Phrase(
-                """
-                Frozen energy was recalled or lacks valid evidence. It cannot be sold or redeemed.
-                """)
-            guard count > 0, let reason = verdict == .frozen ? either : verdict.explanation else {
-                return nil
-            }
+            guard count > 0 else { return nil }
             return .notice(
                 "\(verdict.sentence(kilowattHours: count, of: count)) \(reason)", .waiting)
         }
