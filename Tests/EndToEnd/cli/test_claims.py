@@ -194,6 +194,9 @@ class ClaimTests(ClaimNetwork):
         first = self.claim(nairobi(4000), "--policy", "re100")["claim"]
         self.directory = early
         self.refused(*self.planning(nairobi(4000)), says=("4 kWh are already redeemed", "--key"))
+        for spelling in self.beneficiary.upper() + ".", self.beneficiary.removesuffix(" Ltd"):
+            self.refused(*self.planning(nairobi(4000), "--beneficiary", spelling),
+                         says=("4 kWh are already redeemed", f"“{self.beneficiary}”"))
         self.assertHas(self.plan(nairobi(4000), "--redeem-again"), kilowattHours=4)
         self.refused(*self.redeeming, says="Plan again")
         self.directory = own + " new"

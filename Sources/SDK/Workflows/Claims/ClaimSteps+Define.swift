@@ -83,19 +83,24 @@ extension ClaimSteps {
     /// A report cannot count another claim's redemptions, so a plan would cover them again.
     /// Those before the claim's own latest redemption were already confirmed.
     private func requireNoOtherClaim(than file: ClaimFile) async throws {
-        let others: [V1.Redemption] = try await redemptions(during: file.claim)
+        let others: [V1.Redemption] = try await redemptions(resembling: file.claim)
             .filter { $0.claim != nil }.sorted { $0.entry > $1.entry }
             .prefix { !file.includes(claim: $0.claim ?? "") }
-        guard let id = others.first?.claim else { return }
+        guard let latest = others.first, let id = latest.claim else { return }
+        let cause = Phrase(
+            """
+            {amount} kWh are already redeemed for this beneficiary and time under claim \
+            {claim}. To count them, plan for the same period and give its report as the \
+            earlier report. If they cover other consumption, or that claim is lost, choose \
+            to redeem again.
+            """,
+            ["amount": others.flatMap(\.ranges).kilowattHours, "claim": id])
+        let spelling = Phrase(
+            "To count them, also write the beneficiary as “{name}”.",
+            ["name": PhraseValue.user(latest.beneficiary)])
+        let isSpelledAlike: Bool = latest.beneficiary.isIdentical(to: file.claim.beneficiary)
         throw ClientFailure.refused(
-            Phrase(
-                """
-                {amount} kWh are already redeemed for this beneficiary and time under claim \
-                {claim}. To count them, plan for the same period and give its report as the \
-                earlier report. If they cover other consumption, or that claim is lost, choose \
-                to redeem again.
-                """,
-                ["amount": others.flatMap(\.ranges).kilowattHours, "claim": id]),
+            isSpelledAlike ? cause : Phrase(sentences: [cause, spelling]),
             advice: "Give --key FILE to fetch a stored claim, --restates ZIP, or --redeem-again.")
     }
 

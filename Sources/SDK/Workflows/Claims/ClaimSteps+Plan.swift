@@ -49,8 +49,9 @@ extension ClaimSteps {
                 redemptions: actions.flatMap(\.redemptions),
                 kilowattHours: counted.filter { $0.claim == nil }.flatMap(\.ranges).kilowattHours)
         }
+        let similar: [V1.Redemption] = try await redemptions(resembling: file.claim)
         plan.findings = Self.findings(
-            others: all.filter { !file.counts($0) }.flatMap(\.ranges).kilowattHours,
+            others: similar.filter { !file.counts($0) }.flatMap(\.ranges).kilowattHours,
             suspended: planner.suspended.count)
         if let warning = holdings.filter(\.isFromSuspendedSource).warning() {
             plan.findings.append(warning)

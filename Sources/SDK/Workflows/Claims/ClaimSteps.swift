@@ -22,12 +22,29 @@ package struct ClaimSteps: Sendable {
 
     /// The account's redemptions for the beneficiary whose periods overlap the claim's.
     func redemptions(during claim: EnergyClaim) async throws -> [V1.Redemption] {
-        try await client.all(.redemptions(account: account, beneficiary: claim.beneficiary)).filter
-        {
-            $0.periodStart < (claim.end - Seconds.zone).timestamp
-                && $0.periodEnd > (claim.start + Seconds.zone).timestamp
-                || claim.covers(beneficiary: $0.beneficiary, from: $0.periodStart, to: $0.periodEnd)
+        try await client.all(.redemptions(account: account, beneficiary: claim.beneficiary))
+            .filter { Self.overlaps($0, claim) }
+    }
+
+    /// The same, and those that spell the beneficiary differently in a country of the claim.
+    /// The country keeps a group's companies apart, which may differ only in their legal form.
+    func redemptions(resembling claim: EnergyClaim) async throws -> [V1.Redemption] {
+        guard let name = CompanyName(claim.beneficiary) else {
+            return try await redemptions(during: claim)
         }
+        let countries: Set<String> = .init(claim.sites.map(\.country))
+        return try await client.all(.redemptions(account: account)).filter {
+            guard Self.overlaps($0, claim) else { return false }
+            return $0.beneficiary == claim.beneficiary
+                || countries.contains("\($0.location)") && CompanyName($0.beneficiary) == name
+        }
+    }
+
+    private static func overlaps(_ one: V1.Redemption, _ claim: EnergyClaim) -> Bool {
+        one.periodStart < (claim.end - Seconds.zone).timestamp
+            && one.periodEnd > (claim.start + Seconds.zone).timestamp
+            || claim.covers(
+                beneficiary: claim.beneficiary, from: one.periodStart, to: one.periodEnd)
     }
 
     /// The parts of the account's lots that are neither spent nor for sale, ascending.
