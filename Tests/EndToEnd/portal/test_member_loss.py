@@ -212,6 +212,10 @@ def test_restored_orders_wait_for_the_ledger_and_blocks_given_up_later_pause_all
     def orders():
         return site.change_file("SELECT id FROM standing_order")
 
+    def listens():
+        with contextlib.suppress(OSError):
+            return Client(site.port).ask("GET", "/readyz")
+
     def status():
         return site.act("transfers", {}, "nothing")[0]
 
@@ -236,11 +240,16 @@ def test_restored_orders_wait_for_the_ledger_and_blocks_given_up_later_pause_all
     assert (orders(), site.bought()) == ([], bought)
 
     # This portal has trusted the ledger, whose blocks are given up only now.
-    node.stop()
-    site.start(["--resume-signing", "--give-up-lost-blocks"])
-    assert "paused" in json.dumps(poll(
-        "the portal opens", lambda: site.change_file("SELECT 1 FROM paused_key")
-        and site.act("transfers", {}, "nothing")))
+    for member in authorities:
+        member.stop()
+    node.start(flags=["--resume-signing", "--give-up-lost-blocks"])
+    poll("the portal listens", listens)
+    # The node has yet to catch up, which must not undo this.
+    site.drec("portal", "unlock", "ann", "--config", node.configuration)
+    for member in authorities[1:]:
+        member.start()
+    poll("the token is paused", lambda: "paused" in str(site.act("transfers", {}, "nothing")))
+    assert site.person.ask("POST", "/my/login", {"login": "ann", "password": PASSWORD})[0] == 303
 
     # Authorities that were all restored agree on a chain, but cannot know that it is complete.
     restore(*authorities)

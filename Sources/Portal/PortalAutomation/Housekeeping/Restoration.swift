@@ -68,6 +68,7 @@ package final class Restoration: Routine {
     private let erasures: FollowErasures
     private let node: HostNode
     private let note: Mutex<RestoreNote?>
+    private let hasBegun: Mutex<Bool> = Mutex(false)
     private let lock: AsyncLock = AsyncLock()
 
     private var context: PortalContext { authenticator.context }
@@ -87,14 +88,16 @@ package final class Restoration: Routine {
 
     package func run(_ time: UInt64, at now: Timestamp) async throws { try await finish() }
 
-    /// The part that needs no ledger. It runs before any routine starts.
+    /// The part that needs no ledger. It runs before any routine starts, and only once: the
+    /// operator may unlock a login while the node catches up.
     func begin() async throws {
-        guard let found = note.withLock({ $0 }) else { return }
+        guard let found = note.withLock({ $0 }), !hasBegun.withLock({ $0 }) else { return }
         if !found.isLedgerComplete { try await store.pauseAllKeys() }
         try await store.endSessionsAndInvitations()
         try await store.write(
             "UPDATE webhook SET stopped = 'the portal was restored' WHERE stopped IS NULL",
             "DELETE FROM delivery WHERE webhook IS NOT NULL")
+        hasBegun.withLock { $0 = true }
     }
 
     /// Returns at once unless a restore is unfinished. No user may be let in before it returns,
