@@ -28,6 +28,16 @@ extension NodeGateway: NameGateway {
         -> [OwnerSecrets]
     {
         let key: PublicKey? = try signer(of: request)
+        let found: [OwnerSecrets] = try await secrets(of: owners, forKey: key)
+        guard found.contains(where: { $0.refusal != nil }) else { return found }
+        // Another node may just have confirmed the account, the key or the delegation.
+        try await catchUp()
+        return try await secrets(of: owners, forKey: key)
+    }
+
+    private func secrets(of owners: [AccountID], forKey key: PublicKey?) async throws
+        -> [OwnerSecrets]
+    {
         let known: Set<Digest> = try await registry { try await nameRegistry.seeds.all() }
         let seeds: [UInt64: Digest] = Dictionary(
             known.map { (NameSecret.id(ofSeed: $0), $0) }, uniquingKeysWith: min)
