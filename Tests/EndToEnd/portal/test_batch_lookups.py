@@ -130,7 +130,7 @@ class BatchLookupTests(PortalNetwork):
         self.assertEqual(author.submit_signed(rows, [meter] * 150)["status"], 200)
         self.assertEqual(self.json("device", "show", device)["wattHours"], 150_000)
 
-    def test_a_review_makes_at_most_ten_requests(self):
+    def test_a_review_makes_at_most_eleven_requests(self):
         """A file without a time zone is read twice: in UTC, and then in its devices' zone."""
         _, owner, names, _ = self.fleet(201)
         ann = self.member("ann", owner)
@@ -141,7 +141,8 @@ class BatchLookupTests(PortalNetwork):
             return int(ann.headers["Server-Timing"].removeprefix("node-requests;desc="))
 
         once = requests("?time-zone=UTC")
-        self.assertIn(once, range(5, 11))
+        # One of them fetches the secret of the owner's names.
+        self.assertIn(once, range(6, 12))
         # Finding the zone takes two pages of devices, and their latest readings.
         self.assertLessEqual(requests(""), 2 * once + 3)
 

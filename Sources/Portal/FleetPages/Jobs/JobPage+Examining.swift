@@ -41,8 +41,10 @@ extension JobPage {
     private func rememberDeviceNames(in found: ReadingsFindings) async throws {
         for (owner, devices) in Dictionary(grouping: found.devices, by: \.owner) {
             guard let owner else { continue }
-            let names: [ExternalID] = devices.compactMap { ExternalID($0.name) }
-            try await jobs.context.store.remember(names.map { ($0, $0.text) }, of: owner, client)
+            let names: [(hash: Digest, spelled: String)] = devices.compactMap { device in
+                device.nameHash.flatMap { Digest(hex: $0) }.map { ($0, device.name) }
+            }
+            try await jobs.context.store.remember(names, of: owner)
         }
     }
 

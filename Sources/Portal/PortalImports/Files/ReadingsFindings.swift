@@ -16,6 +16,8 @@ package struct ReadingsFindings: Codable, Sendable {
         package let wattHours: UInt64
         package let period: ClosedRange<Timestamp>?
         package var doubt: ImportProblem?
+        /// The ledger's hash of the name, in hexadecimal.
+        package var nameHash: String?
     }
 
     /// The part of the file that belongs to one account.
@@ -161,7 +163,8 @@ extension ReadingsFindings {
                 Device(
                     name: id.text, owner: owner, rows: survey.rows, wattHours: preview.wattHours,
                     period: forecast.file.covered(id, survey),
-                    doubt: checked == nil ? nil : doubt ?? (isDerived ? nil : gap)))
+                    doubt: checked == nil ? nil : doubt ?? (isDerived ? nil : gap),
+                    nameHash: checked?.device.nameHash.hex))
         }
         let doubted = all.filter { $0.doubt != nil }
         deviceCount = all.count
