@@ -231,9 +231,10 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         self.assertEqual(len(set(keys)), 3)
         self.assertNotIn("account-recover", sheets[0])
 
+        first = self.ask(f"/v1/accounts/{account}")["takeoverKey"]
         user.ask("POST", "/my/keys", hidden_fields(sheets[1], "account-recover"))
         pending = self.ask(f"/v1/accounts/{account}")
-        self.assertIsNone(pending["takeoverKey"])
+        self.assertEqual(pending["takeoverKey"], first)
         self.assertIn(keys[1], pending["recovery"].values())
         poll(
             lambda: words(user.ask("GET", "/my/notifications")[2]),

@@ -34,6 +34,7 @@ EXCEPTIONS = {
     "it mends a rare mistake or event": "write-off|attestation revoke|reservation change"
     "|device (sell|take-over|replace-meter)",
     "a person must read the evidence": "review queue|inspection visits|registry (record.*|refuse|cancel|retired)",
+    "it signs no transaction, and needs the key only for private names": "device list|readings preview",
     "programs sell by invoice, not for EDM": "(offer|units) .*",
 }
 
