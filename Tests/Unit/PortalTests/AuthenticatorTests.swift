@@ -33,6 +33,7 @@ final class AuthenticatorTests {
                 {"id":"A4","channel":"web","country":"KEN","delegates":[],"keys":[],
                 "kind":"aggregator","legalName":"Hill Energy","status":"active"}]}
                 """
+            case "/v1/keys": #"{"items":[]}"#
             case "/v1/accounts/A2/delegations":
                 #"{"items":[{"delegate":"A4","roles":["devices","metering"],"validFromEntry":1}]}"#
             default:
@@ -54,6 +55,8 @@ final class AuthenticatorTests {
                 code, as: Credentials(login: "ann", name: "Ann", password: "any"))
         }
         try await authenticator.hasher.stop()
+        // Joining checks that the invitation's key was not removed.
+        #expect(node.takeCount() == 1)
         #expect(try await store.mailbox(of: key).language == Language.pseudo.code)
         #expect(try await authenticator.visitor(cookie)?.roles == [.metering, .trading])
         #expect(node.takeCount() == 2)
