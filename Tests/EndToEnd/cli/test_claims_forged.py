@@ -41,7 +41,8 @@ class ForgedReportTests(ClaimNetwork):
         self.redeem_by_hand("DREC101-2026-30", period=("--year", "2026"))
         use = [hours("Nairobi,KEN", "2026-06-01T00:00Z", [energy] * 24) for energy in (500, 600)]
         genesis = self.genesis.read_bytes()
-        self.claim(use[0])
+        # One redemption above belongs to another claim.
+        self.claim(use[0], "--redeem-again")
         by_hand = self.parts("DREC101-2026-2..6,18..25", "DREC102-2026-1..9")
         cls.unbound = unrecorded(with_parts(self.files, "energy", by_hand), genesis)
         self.claim(use[1])

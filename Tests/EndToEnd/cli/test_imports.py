@@ -8,6 +8,7 @@ import json
 import os
 import random
 import stat
+import re
 import subprocess
 import threading
 import time
@@ -434,8 +435,9 @@ class LostAnswerTests(RunningNetwork):
         self.assertEqual(self.kept("developer.key"), [])
 
     def test_accounts_profiles_are_given_again(self):
+        takeover = re.search("[0-9a-f]{64}", self.drec("key", "new", self.path("vault.key")).stdout)[0]
         register = ["account", "register", "--kind", "buyer", "--country", "IND", "--new-key",
-                    self.path("lost.key"), "--profile", "contact=mail@example.org"]
+                    self.path("lost.key"), "--profile", "contact=mail@example.org", "--takeover-key", takeover]
         self.drec(*register, *self.initiative, code=FAILED, environment=self.cut(),
                   says="drec account profile upload")
         account = self.json("account", "list", "--limit", "50")["items"][-1]["id"]
@@ -472,7 +474,7 @@ class SharedKeyTests(RunningNetwork):
                 text=True, timeout=PATIENCE, env=self.network.environment())
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             results = list(pool.map(register, range(24)))
-        self.assertEqual([r.stderr for r in results], [""] * 24)
+        self.assertEqual([re.sub(r"takeover key: .*\n", "", r.stderr, count=1) for r in results], [""] * 24)
         self.assertEqual(len({r.stdout.split()[0] for r in results}), 24)
 
     def test_a_key_without_nonces_is_told(self):

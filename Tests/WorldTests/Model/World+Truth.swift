@@ -84,10 +84,10 @@ extension World {
             runs(proved) == runs(shown), .truth,
             "a proof gives another verdict than the node",
             "\(proved ?? []), but the node \(shown ?? [])")
+        let format = String(decoding: response.body, as: UTF8.self)
+            .firstMatch(of: /proof\.v([0-9]+)\+json/).flatMap { Int($0.1) }
         require(
-            !seen.recalled.contains(where: span.overlaps)
-                || String(decoding: response.body, as: UTF8.self).contains("proof.v9+json"),
-            .recalls,
+            !seen.recalled.contains(where: span.overlaps) || format ?? 0 >= 9, .recalls,
             "an older verifier would take the proof of recalled D-RECs", "\(span)")
         let pool: Graded = try get("/v1/projects/P\(span.series.prefix { $0 != "-" })")
         let grade = try decoder.decode(Checked.self, from: outcome.output).statement.grade

@@ -53,7 +53,7 @@ enum Overview {
           drec help topics        List the manual's pages; nodes serve them at /manual.
           drec --version          Show the version.
 
-        Exit codes: 0 done, 1 refused, 2 a failure, 3 or 4 a problem found, 64 wrong usage.
+        Exit codes: 0 done, 1 refused, 2 a failure, 3 or 4 a finding, 64 wrong usage.
         """
 
     private static var allCommands: String {
