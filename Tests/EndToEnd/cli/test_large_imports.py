@@ -207,7 +207,7 @@ class LargeImportTests(RunningNetwork):
             f"{name},2023-09-01T12:00:00Z,400,Wh\n" for name in NAMES[:300]
         )
         rows, public, member = self.counted("readings", "submit", self.write("single.csv", text))
-        self.assertEqual((len(rows["accepted"]), public, member["/v1/reads/latest"]), (300, 7, 1))
+        self.assertEqual((len(rows["accepted"]), public, member["/v1/reads/latest"]), (300, 8, 1))
         reading = json.loads(self.network.get("/v1/devices/D1/reads")[1])
         self.assertEqual(reading["items"][0]["end"], "2023-09-01T18:00:00Z")
 

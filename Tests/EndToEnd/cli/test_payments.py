@@ -13,10 +13,12 @@ class PaymentTests(PortalNetwork):
     def lantern(self, kilowatts, country="NGA"):
         """A new account with the device LANTERN."""
         self.account, self.owner = self.register("developer")
+        longitude = {"GHA": "-1.5"}.get(country, "3.5")
         return self.rows(
             "device", "register", "--external-id", "LANTERN", "--capacity-kw", kilowatts, "--country", country,
-            "--commissioned", "2022-10-01", "--latitude", "6.5", "--longitude", "3.5", "--device-type", "Solar Lantern",
-            "--off-taker", "Residential", "--source", "payment-event", *self.owner)["registered"][0]["device"]
+            "--commissioned", "2022-10-01", "--latitude", "6.5", f"--longitude={longitude}", "--device-type",
+            "Solar Lantern", "--off-taker", "Residential", "--source", "payment-event",
+            *self.owner)["registered"][0]["device"]
 
     def submit(self, text, *options, **expected):
         return self.rows("readings", "submit", self.write("payments.csv", text), *self.owner, *options, **expected)

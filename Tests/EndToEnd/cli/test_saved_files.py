@@ -67,7 +67,7 @@ class SavedFileTests(RunningNetwork):
         for start, reason in ("", "is not a text file"), (TABLE.format(5) * 2_000, "16 MB without a row"):
             with open(self.write("zeros.csv", start), "r+b") as file:
                 file.truncate(3 << 30)
-            self.drec("readings", "preview", self.path("zeros.csv"), "--account", "A4", code=FAILED, says=reason)
+            self.drec("readings", "preview", self.path("zeros.csv"), *self.developer, code=FAILED, says=reason)
 
     def test_devices_of_several_organisations_do_not_land_in_one_account(self):
         path = self.write(

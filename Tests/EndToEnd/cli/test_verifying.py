@@ -34,7 +34,7 @@ class Verifying(ProofNetwork):
             self.assertIn(hashlib.sha256(file.read()).hexdigest(), done.stdout)
         status = self.json("network", "status")["status"]
         self.assertIn(status["network"]["hash"] + "  genesis.json", done.stdout)
-        # The same file after a change of one byte.
+        # The same file after a change of one byte is damaged.
         with open(self.path("proof.json"), "r+b") as file:
             file.seek(-3, os.SEEK_END)
             byte = file.read(1)
@@ -42,4 +42,4 @@ class Verifying(ProofNetwork):
             file.write(b"0" if byte != b"0" else b"1")
         self.assertEqual(
             processes.run([DREC, "verify", self.path("proof.json"), "--genesis",
-                           self.path("genesis.json")]).returncode, 1)
+                           self.path("genesis.json")]).returncode, 2)
