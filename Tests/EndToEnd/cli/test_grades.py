@@ -84,8 +84,7 @@ class GradeTests(ClaimNetwork):
         self.assertEqual([self.proved(one) for one in (f"{declared}-900", f"{reviewed}-2101", f"{reviewed}-2102")],
                          [("declared", "frozen"), ("reviewed", "frozen"), ("reviewed", "available")])
 
-        self.drec("recall", "replace", recall, *self.owner, code=USAGE, says=("gets", "Give --yes"))
-        self.drec("recall", "replace", recall, "--yes", *self.owner, says="1001 kWh are still owed")
+        self.drec("recall", "replace", recall, *self.owner, says=("gets", "1001 kWh are still owed"))
         self.submit_days("real", 11, [400_000] * 3)
         self.drec("recall", "replace", recall, "--yes", *self.owner)
         self.drec("recall", "replace", recall, "--yes", *self.owner, code=REFUSED, says="You owe nothing")

@@ -125,6 +125,8 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
     private func ask(_ effects: Phrase) throws {
         var question: Question = .init()
         question.yes = yes
+        // A replacement only settles a debt, so a script may make it unasked, like a transfer.
+        guard Self.procedure != .replace else { return try question.show("\(effects)") }
         try question.ask("\(effects)", mustBeAnswered: true)
     }
 
