@@ -435,7 +435,7 @@ class LostAnswerTests(RunningNetwork):
         self.assertEqual(self.kept("developer.key"), [])
 
     def test_accounts_profiles_are_given_again(self):
-        takeover = re.search("[0-9a-f]{64}", self.drec("key", "new", self.path("vault.key")).stdout)[0]
+        takeover = re.search("[0-9a-f]{64}", self.drec("key", "new", self.path("lost-vault.key")).stdout)[0]
         register = ["account", "register", "--kind", "buyer", "--country", "IND", "--new-key",
                     self.path("lost.key"), "--profile", "contact=mail@example.org", "--takeover-key", takeover]
         self.drec(*register, *self.initiative, code=FAILED, environment=self.cut(),
