@@ -43,6 +43,7 @@ class Administration:
         mover.post("/my/move", account="A2", login="mover", name="Mover", password=PASSWORD)
         request = mover.get("/my/request.json").text
         self.owner.send("POST", "/my/keys", *multipart({"do": "admit"}, {"file": request}))
+        self.owner.post("/my/restored")
         key = self.owner.get("/my/new-sheet").find(r">([0-9a-f]{64})<")
         self.programs["developer"].call("/v1/acting/A2/account-recover", takeoverKey=key)
         self.programs["developer"].call("/v1/acting/A2/account-veto")

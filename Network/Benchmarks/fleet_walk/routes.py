@@ -36,7 +36,8 @@ def pages() -> Iterator[str]:
             method, _, url = arguments.rpartition(", ")
             if url not in paths:
                 raise SystemExit(f"{file.name} has a route that {__file__} cannot read: {arguments}")
-            methods = ["get", "post"] if method == "method" else [method.lstrip(".") or call.removesuffix("Files")]
+            plain: str = call.removesuffix("Files").removesuffix("Secret")
+            methods = ["get", "post"] if method == "method" else [method.lstrip(".") or plain]
             yield from (f"{one.upper()} /my/{path}".rstrip("/") for one in methods for path in paths[url])
 
 

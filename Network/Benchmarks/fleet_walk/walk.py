@@ -96,7 +96,7 @@ class Walk:
         for url in ("search?q=home", "activity?action=registerDevices", "devices/close"):
             self.owner.get(f"/my/{url}")
         header, row = device_table(range(count, count + 1)).splitlines()
-        self.owner.post("/my/devices", **dict(zip(header.split(","), row.split(","))))
+        self.owner.post("/my/devices", sure="yes", **dict(zip(header.split(","), row.split(","))))
         self.owner.post(f"/my/devices/D{count + 1}", do="meter", meter="SN-123456")
         program = self.programs["developer"]
         program.send("POST", "/v1/acting/A2/devices", device_table(range(count + 1, count + 2)), "text/csv")
