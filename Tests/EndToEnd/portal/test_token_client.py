@@ -23,9 +23,9 @@ class TokenClient(PortalNetwork):
         cls.package, cls.output = generated_client.generate(cls.document, cls.folder, "token_client")
         cls.models = importlib.import_module("token_client.models")
 
-    def sign_up(self, login, roles="most"):
-        """Creates a developer's account, and makes `call` use its token."""
-        account, signer = self.register("developer")
+    def sign_up(self, login, roles="most", kind="developer"):
+        """Creates an account, and makes `call` use its token."""
+        account, signer = self.register(kind)
         self.use(self.member(login, signer).token(roles=roles))
         return account
 
@@ -200,17 +200,21 @@ class TokenClient(PortalNetwork):
         self.call("register_account", self.sign_up("gus", "all"), body=body, status=(403,))
 
     def test_a_lookup_needs_a_token_of_the_account(self):
-        account = self.sign_up("dan")
+        account = self.sign_up("dan", "all")
         self.call("find_device", account, "unknown", status=(404,))
         self.call("find_device", "A4", "unknown", status=(403,))
+        guess = self.client.get_httpx_client().post(f"/v1/acting/{account}/attestations", content=b"id\nroof\n")
+        self.assertEqual((guess.status_code, guess.json()["detail"]), (403, f"{account} is not an attestor."))
         self.use("drec_" + "0" * 64)
         self.call("find_device", account, "unknown", status=(401,))
 
     def test_the_document_has_exactly_the_names_that_the_portal_accepts(self):
-        account = self.sign_up("eva", "all")
-        post = self.client.get_httpx_client().post
+        developer = self.sign_up("eva", "all"), self.client.get_httpx_client().post
+        attestor = self.sign_up("ivo", "all", "auditor"), self.client.get_httpx_client().post
 
         def accepted(path, body):
+            # This route refuses other kinds of accounts before it reads the request.
+            account, post = attestor if path.startswith("attestations") else developer
             detail = post(f"/v1/acting/{account}/{path}", json=body).json()["detail"]
             names = detail.partition("other must be one of ")[2].rstrip(".")
             return set(names.split(", ")) - {""}
