@@ -25,7 +25,6 @@ struct DocumentVault: DocumentGateway {
     let node: Digest
     /// False for an observer without a member, from which no reader could fetch.
     let acceptsUploads: Bool
-    let invoiceNumbers: InvoiceNumbers = .init()
 
     var store: DocumentStore { settings.store }
 
@@ -102,7 +101,7 @@ struct DocumentVault: DocumentGateway {
     {
         try await authorise(
             authorization, .documentReading, .init(author, number), .message, for: [author])
-        return try await invoiceNumbers.messages(numbered: number, of: author, in: self)
+        return try await search(invoiceNumber: number, of: author)
     }
 
     func heldContents(of number: LogIndex) async throws -> Document? {

@@ -26,10 +26,18 @@ enum DocumentSchema {
         CREATE INDEX document_without_copy ON document (number) WHERE \(lacksCopy);
         """
 
+    private static let invoiceNumbers: String = """
+        CREATE TABLE invoice_number (
+            author INTEGER NOT NULL, document INTEGER NOT NULL, commitment BLOB NOT NULL, hash BLOB,
+            PRIMARY KEY (author, document)) STRICT;
+        CREATE INDEX invoice_number_hash ON invoice_number (author, hash);
+        """
+
     static var migrator: DatabaseMigrator {
         var migrator: DatabaseMigrator = DatabaseMigrator()
         migrator.registerMigration("1: documents") { try $0.execute(sql: tables) }
         migrator.registerMigration("2: second copies") { try $0.execute(sql: copyColumns) }
+        migrator.registerMigration("3: invoice numbers") { try $0.execute(sql: invoiceNumbers) }
         return migrator
     }
 }
