@@ -45,7 +45,8 @@ package enum Program {
     private static func parse() async throws -> any ParsableCommand {
         try refuse(Misspelling.ofCommand(in: arguments))
         do {
-            return try await NarrowedRoot.asyncParseAsRoot(arguments)
+            return try await NarrowedRoot.asyncParseAsRoot(
+                CertificateArguments.joiningRanges(in: arguments))
         } catch {
             if NarrowedRoot.exitCode(for: error) == .validationFailure {
                 try refuse(Misspelling.ofOption(in: arguments))

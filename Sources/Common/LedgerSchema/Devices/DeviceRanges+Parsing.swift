@@ -5,26 +5,36 @@ package import Wire
 extension DeviceRanges {
     /// `D5..9, D12`; nil for what is none.
     package init?(_ text: String) {
-        let parts = text.split(separator: ",")
-        let written = DeviceRanges(kept: parts.compactMap { ProtoDeviceRange($0) })
-        // Each device is listed to sort them, so a short text must not name millions.
-        guard !parts.isEmpty, written.runs.count == parts.count,
-            written.count <= 10 * LedgerLimits.devicesPerReservation
-        else { return nil }
-        self.init(written.devices)
+        self.init(
+            text, inRange: LedgerLimits.devicesPerReservation,
+            inAll: 10 * LedgerLimits.devicesPerReservation)
     }
 
     /// The same for a whole fleet, of up to five million devices.
-    package init?(fleet text: String) {
-        var numbers: Set<UInt64> = []
-        var room: UInt64 = 5_000_000
-        for part in text.split(separator: ",") {
-            guard let range = ProtoDeviceRange(part, limit: room) else { return nil }
-            room -= range.last - range.first + 1
-            numbers.formUnion(range.first...range.last)
+    package init?(fleet text: String) { self.init(text, inRange: 5_000_000, inAll: 5_000_000) }
+
+    private init?(_ text: String, inRange rangeLimit: UInt64, inAll limit: UInt64) {
+        let parts: [Substring] = text.split(separator: ",")
+        let ranges: [ProtoDeviceRange] = parts.compactMap {
+            ProtoDeviceRange($0, limit: rangeLimit)
         }
-        guard !numbers.isEmpty else { return nil }
-        self.init(numbers.map { DeviceID($0) })
+        guard !parts.isEmpty, ranges.count == parts.count,
+            DeviceRanges(kept: ranges).count <= limit
+        else { return nil }
+        self.init(merging: ranges)
+    }
+
+    /// Sorts and joins ranges without listing their devices, of which a short text names millions.
+    package init(merging ranges: [ProtoDeviceRange]) {
+        var merged: [ProtoDeviceRange] = []
+        for range in ranges.sorted(by: { $0.first < $1.first }) {
+            if let last = merged.last?.last, range.first <= last || range.first - last == 1 {
+                merged[merged.count - 1].last = max(last, range.last)
+            } else {
+                merged.append(range)
+            }
+        }
+        self.init(kept: merged)
     }
 }
 

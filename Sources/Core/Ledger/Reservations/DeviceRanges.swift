@@ -90,18 +90,17 @@ package struct DeviceRanges: Hashable, Sendable {
     /// Without others.
     package func removing(_ others: DeviceRanges) -> DeviceRanges {
         var result = self
-        for other in others.runs {
-            result.runs = result.runs.flatMap { run -> [ClosedRange<UInt64>] in
-                guard run.overlaps(other) else { return [run] }
-                var rest: [ClosedRange<UInt64>] = []
-                if run.lowerBound < other.lowerBound {
-                    rest.append(run.lowerBound...(other.lowerBound - 1))
-                }
-                if other.upperBound < run.upperBound {
-                    rest.append((other.upperBound + 1)...run.upperBound)
-                }
-                return rest
+        result.runs = []
+        var cuts: ArraySlice<ClosedRange<UInt64>> = others.runs[...]
+        for run in runs {
+            cuts = cuts.drop { $0.upperBound < run.lowerBound }
+            var rest: ClosedRange<UInt64>? = run
+            for cut in cuts.prefix(while: run.overlaps) {
+                guard let start = rest?.lowerBound else { break }
+                if start < cut.lowerBound { result.runs.append(start...(cut.lowerBound - 1)) }
+                rest = cut.upperBound < run.upperBound ? (cut.upperBound + 1)...run.upperBound : nil
             }
+            if let rest { result.runs.append(rest) }
         }
         return result
     }

@@ -22,7 +22,8 @@ struct CertificateArguments: ParsableArguments {
 
     func selection() throws -> CertificateSelection {
         guard let count = try CertificateArguments.count(drecs) else {
-            let ranges = try drecs.map { text in
+            let texts: [String] = drecs.flatMap { $0.components(separatedBy: ",") }
+            let ranges = try texts.map { text in
                 if UInt64(decimal: text) != nil {
                     throw ValidationError(
                         "\(text) is not a D-REC or a range. Did you mean \(text)kWh?")
@@ -42,6 +43,22 @@ struct CertificateArguments: ParsableArguments {
         origin.kind = try deviceType.map(OptionValue.deviceType)
         origin.minGrade = try minGrade.map { try Choice.named($0, "--min-grade") }
         return .amount(count, origin)
+    }
+
+    /// Joins consecutive ranges with commas, since the parser's time grows with the square of the
+    /// number of arguments. The first of them stays apart, because it may be an option's value.
+    static func joiningRanges(in arguments: [String]) -> [String] {
+        var joined: [String] = []
+        var rangesInRow: Int = 0
+        for argument in arguments {
+            rangesInRow = DRECRange(argument) == nil ? 0 : rangesInRow + 1
+            if rangesInRow > 2 {
+                joined[joined.count - 1] += "," + argument
+            } else {
+                joined.append(argument)
+            }
+        }
+        return joined
     }
 
     /// `120kWh`, `120 kWh`, `1.5MWh`; nil for ids.

@@ -82,6 +82,13 @@ extension PoolCommand {
                 throw ValidationError(
                     "--devices: \(devices) is not like D5..9,D12, with at most 5000000")
             }
+            // Devices are numbered from 1 without gaps.
+            if listed.count > LedgerLimits.devicesPerTransaction,
+                try await signing.client.find(.device(DeviceID(listed.count))) == nil
+            {
+                throw ClientFailure.refused(
+                    "--devices: the network has fewer than \(listed.count) devices")
+            }
             let devices: [DeviceID] = Array(listed.devices)
             if let id, try await signing.client.get(.project(id)).facility == nil {
                 throw ClientFailure.refused("\(id) has no facility: see drec pool open")

@@ -1,4 +1,5 @@
 package import Ledger
+import LedgerSchema
 package import Primitives
 package import Wire
 
@@ -72,8 +73,10 @@ extension DeviceRanges {
     }
 
     package func union(_ others: DeviceRanges) -> DeviceRanges {
-        DeviceRanges(Set(devices).union(others.devices))
+        DeviceRanges(merging: messages + others.messages)
     }
 
-    package func intersection(_ others: DeviceRanges) -> DeviceRanges { filter(others.contains) }
+    package func intersection(_ others: DeviceRanges) -> DeviceRanges {
+        removing(removing(others))
+    }
 }
