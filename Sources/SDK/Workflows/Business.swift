@@ -259,19 +259,20 @@ package struct Business: Sendable {
     package func threads(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
         guard !numbers.isEmpty else { return [] }
         let found: [V1.Thread] = try await client.all(.threads(numbers))
-        return Self.threads(found, try await documents.open(found.flatMap(\.documents)))
+        return try await threads(found, documents.open(found.flatMap(\.documents)))
     }
 
-    private static func threads(_ found: [V1.Thread], _ documents: [OpenedDocument])
+    private func threads(_ found: [V1.Thread], _ documents: [OpenedDocument]) async throws
         -> [DocumentThread]
     {
         let opened: [LogIndex: [OpenedDocument]] = Dictionary(
             grouping: documents, by: \.header.thread)
-        return found.compactMap { thread in
+        let threads: [DocumentThread] = found.compactMap { thread in
             thread.documents.first.flatMap {
                 DocumentThread(opened[$0.thread] ?? [], sales: thread.sales)
             }
         }.sorted { $0.number > $1.number }
+        return try await client.markingImposedDeliveries(in: threads)
     }
 
     package func thread(_ number: LogIndex) async throws -> DocumentThread {
@@ -300,7 +301,7 @@ package struct Business: Sendable {
         .subtracting(opened.map(\.header.number))
         opened += try await documents.open(
             found.flatMap(\.documents).filter { accepted.contains($0.number) })
-        return Self.threads(found, opened.sorted { $0.header.number < $1.header.number })
+        return try await threads(found, opened.sorted { $0.header.number < $1.header.number })
     }
 
     /// One page of the account's threads of a kind as ``outlines(_:)``, newest first.

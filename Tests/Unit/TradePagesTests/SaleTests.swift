@@ -122,12 +122,14 @@ import Wire
     @Test(
         "A delivery books a payment only if it was reported, or an earlier release promised that",
         arguments: [
-            (payments: ["stated"], isReported: false, balance: "122.50"),
-            (payments: ["stated"], isReported: true, balance: "0.00"),
-            (payments: [""], isReported: false, balance: "0.00"),
-            (payments: ["", "stated"], isReported: false, balance: "122.50"),
+            (payments: ["stated"], isReported: false, isImposed: false, balance: "122.50"),
+            (payments: ["stated"], isReported: true, isImposed: false, balance: "0.00"),
+            (payments: [""], isReported: false, isImposed: false, balance: "0.00"),
+            (payments: [""], isReported: false, isImposed: true, balance: "122.50"),
+            (payments: [""], isReported: true, isImposed: true, balance: "0.00"),
+            (payments: ["", "stated"], isReported: false, isImposed: false, balance: "122.50"),
         ])
-    func delivery(payments: [String], isReported: Bool, balance: String) throws {
+    func delivery(payments: [String], isReported: Bool, isImposed: Bool, balance: String) throws {
         let time = CanonicalJSON.string(Timestamp(Self.start).description)
         let escrow: CanonicalJSON = [
             "entry": 2, "request": 1, "seller": "A2", "buyer": "A3", "status": "delivered",
@@ -144,7 +146,8 @@ import Wire
         documents.append(
             try document(8, by: 2, ["type": "note", "payments": "stated", "closed": "yes"]))
         documents.append(try document(9, by: 3, ["type": "paid"]))
-        let thread = DocumentThread(documents, sales: [try escrow.decoded()])
+        var thread = DocumentThread(documents, sales: [try escrow.decoded()])
+        thread?.isDeliveryImposed = isImposed
         let sale = try #require(thread.flatMap { Deal($0, at: Timestamp(Self.start)) })
         #expect(sale.account.balance.decimal == balance)
         #expect(sale.needsReminder(for: sale.seller) == (balance != "0.00"))

@@ -74,7 +74,7 @@ extension NodeClient {
             documents.append(OpenedDocument(header, contents?.profile.json, network: network))
         }
         guard let opened = DocumentThread(documents, sales: thread.sales),
-            let deal = Deal(opened, at: now)
+            let deal = try await Deal(markingImposedDeliveries(in: [opened])[0], at: now)
         else { return nil }
         return try await holdingInvoices(of: [deal]).first
     }

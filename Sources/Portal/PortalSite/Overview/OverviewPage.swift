@@ -172,7 +172,8 @@ struct OverviewPage: VisitorPage {
             }
             found.append(DocumentThread(opened, sales: thread.sales))
         }
-        return found.compactMap(\.self).sorted { $0.number > $1.number }
+        return try await client.markingImposedDeliveries(
+            in: found.compactMap(\.self).sorted { $0.number > $1.number })
     }
 
     private func addSales(to model: inout OverviewModel) async throws {

@@ -15,6 +15,10 @@ extension ListResource<V1.Proposal> {
     package static var openProposals: Self {
         Self(ProposalRecord.list, [.proposalStatus: ProtoProposalStatus.open])
     }
+
+    package static var carriedOutProposals: Self {
+        Self(ProposalRecord.list, [.proposalStatus: ProtoProposalStatus.carriedOut])
+    }
 }
 
 extension NodeClient {

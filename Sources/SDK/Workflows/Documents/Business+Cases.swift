@@ -144,7 +144,8 @@ extension Business {
         }.map {
             OpenedDocument($0, byNumber?["\($0.number.rawValue)"], network: network)
         }
-        return DocumentThread(opened, sales: thread.sales).flatMap { Deal($0, at: now) }
+        guard let enclosed = DocumentThread(opened, sales: thread.sales) else { return nil }
+        return try await Deal(client.markingImposedDeliveries(in: [enclosed])[0], at: now)
     }
 }
 

@@ -10,6 +10,9 @@ package struct DocumentThread: Sendable {
     package let first: OpenedDocument
     package let documents: [OpenedDocument]
     package let sales: [V1.Sale]
+    /// Whether the initiative delivered the sale.
+    /// ``Client/NodeClient/markingImposedDeliveries(in:)`` sets it.
+    var isDeliveryImposed: Bool = false
 
     package init?(_ documents: [OpenedDocument], sales: [V1.Sale] = []) {
         guard let first = documents.first else { return nil }

@@ -88,7 +88,9 @@ package struct Deal: Described {
         (self.request, self.answer, terms) = (request, answer, request.sale.terms)
         // The request may be unavailable while an invoice is not.
         let priced: SaleTerms? = terms ?? own.lazy.compactMap { Invoice($0) }.first?.terms
-        account = SaleAccount(own, sale: sale, currency: priced?.currency ?? .dollar)
+        account = SaleAccount(
+            own, sale: sale, isDeliveryImposed: thread.isDeliveryImposed,
+            currency: priced?.currency ?? .dollar)
         stage =
             if let sale {
                 Stage(rawValue: "\(sale.status)") ?? .cancelled

@@ -26,12 +26,17 @@ package struct SaleAccount: Sendable {
     /// False while all messages are from release 0.12.0 or earlier, whose deliveries booked the
     /// invoice as paid. Those books must stay as they were.
     private(set) var statesPayments: Bool = false
+    /// The initiative's delivery says nothing about the seller's bank account, in any release.
+    private let isDeliveryImposed: Bool
     /// In those releases, a delivery before the first invoice paid that invoice.
     private var paysNextInvoice: Bool = false
     /// The balance that the buyer reported as paid, if the seller has sent anything since.
     private var reportedPayment: Int128?
 
-    init(_ fromSeller: [OpenedDocument], sale: V1.Sale?, currency: Currency) {
+    init(
+        _ fromSeller: [OpenedDocument], sale: V1.Sale?, isDeliveryImposed: Bool, currency: Currency
+    ) {
+        self.isDeliveryImposed = isDeliveryImposed
         self.currency = currency
         var closing: V1.Sale? = sale?.closed == nil ? nil : sale
         for document in fromSeller {
@@ -207,7 +212,8 @@ package struct SaleAccount: Sendable {
             }
             return
         }
-        guard !recordsPayments, sale.paid != nil || !statesPayments else { return }
+        let isSellersReceipt: Bool = !statesPayments && !isDeliveryImposed
+        guard !recordsPayments, sale.paid != nil || isSellersReceipt else { return }
         guard let last = invoices.last else {
             paysNextInvoice = true
             return
