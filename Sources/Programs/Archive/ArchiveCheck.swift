@@ -33,12 +33,19 @@ package struct ArchiveCheck {
         (folder, self.demands) = (try ArchiveFolder(directory, genesis: genesis), demands)
         guard let manifest = try folder.manifest() else {
             throw ArchiveFault(
-                "\(folder.path(Manifest.name)) is missing; drec export --tables writes it")
+                damage: "\(folder.path(Manifest.name)) is missing; drec export --tables writes it")
         }
         self.manifest = manifest
         let checkpoint: CheckpointNote = try checkpoint(genesis: genesis)
         try checkOtherFiles()
-        let files: [Manifest.File] = try compareTables(progress)
+        let files: [Manifest.File]
+        do {
+            files = try compareTables(progress)
+        } catch let difference as ArchiveFault where !difference.isDamage {
+            // A table that is not the one which was exported says nothing about the exporter.
+            try manifest.files.forEach(folder.checkHash)
+            throw difference
+        }
         let root: Digest = frontier.root
         while frontier.size < checkpoint.size { _ = try nextEntry() }
         guard frontier.root == checkpoint.root else {
@@ -74,6 +81,8 @@ package struct ArchiveCheck {
             if name == "views.sql", Digest.sha256(found).hex == Self.viewsOfRules9 { continue }
             if name == "views.sql", Digest.sha256(found).hex == Self.viewsWithoutRecalls {
                 knowsRecalls = false
+            } else if found.count < bytes.count, bytes.starts(with: found) {
+                throw ArchiveFault(damage: "\(folder.path(name)) is incomplete")
             } else if found != bytes {
                 throw ArchiveFault("\(folder.path(name)) was changed")
             }
@@ -82,7 +91,7 @@ package struct ArchiveCheck {
         for table in Table.all.map(\.name) {
             guard
                 let names = try? FileManager.default.contentsOfDirectory(atPath: folder.path(table))
-            else { throw ArchiveFault("\(folder.path(table)) is missing") }
+            else { throw ArchiveFault(damage: "\(folder.path(table)) is missing") }
             for name in names where !listed.contains("\(table)/\(name)") {
                 // Neither Spark nor a pattern for Parquet files reads these.
                 guard name.hasPrefix("."), !name.lowercased().hasSuffix(".parquet") else {

@@ -9,7 +9,15 @@ import Wire
 package struct ArchiveFault: Error, CustomStringConvertible {
     package let description: String
 
+    /// Whether a file is missing or cannot be read, as after an unfinished copy.
+    package private(set) var isDamage: Bool = false
+
     init(_ description: String) { self.description = description }
+
+    init(damage description: String) {
+        self.description = description
+        isDamage = true
+    }
 }
 
 /// One entry of the log with everything that its rows are made from.

@@ -32,10 +32,11 @@ struct ArchiveFolder: Sendable {
         guard FileStatus(path: place) != nil else { return nil }
         let data: Data = Data(try bytes(place, limit: Manifest.byteLimit))
         guard let manifest = try? JSONDecoder().decode(Manifest.self, from: data) else {
-            throw ArchiveFault("\(place) is damaged")
+            throw ArchiveFault(damage: "\(place) is damaged")
         }
         guard manifest.schema == Manifest.currentSchema else {
-            throw ArchiveFault("\(place) has schema \(manifest.schema), which needs a newer drec")
+            throw ArchiveFault(
+                damage: "\(place) has schema \(manifest.schema), which needs a newer drec")
         }
         guard manifest.network == network.hex else {
             throw ArchiveFault("\(place) belongs to another network")
@@ -52,7 +53,8 @@ struct ArchiveFolder: Sendable {
                 transaction: try part(.transaction), receipt: try part(.receipt), network: network),
             entry.index == index
         else {
-            throw ArchiveFault("entry \(index) in \(root)/log is damaged, or needs a newer drec")
+            throw ArchiveFault(
+                damage: "entry \(index) in \(root)/log is damaged, or needs a newer drec")
         }
         return entry
     }
@@ -62,20 +64,36 @@ struct ArchiveFolder: Sendable {
     }
 
     func reader(_ table: Table, first: UInt64) throws -> ParquetReader {
-        let place: String = try regular(path(Manifest.File.path(table.name, first: first)))
-        guard let handle = FileHandle(forReadingAtPath: place) else {
-            throw ClientFailure.failed("cannot read \(place)")
-        }
+        let handle: FileHandle = try open(Manifest.File.path(table.name, first: first))
         return ParquetReader { offset, count in
             try handle.seek(toOffset: UInt64(offset))
             return Array(try handle.read(upToCount: count) ?? Data())
         }
     }
 
+    /// - Throws: ``ArchiveFault`` unless the file has the hash that the manifest lists.
+    func checkHash(of file: Manifest.File) throws {
+        let handle: FileHandle = try open(file.path)
+        var hash: SHA256Hasher = .init()
+        while let chunk = try handle.read(upToCount: Self.smallLimit), !chunk.isEmpty {
+            hash.update(Array(chunk))
+        }
+        guard hash.finalize().hex == file.sha256 else {
+            throw ArchiveFault(damage: "\(path(file.path)) is damaged")
+        }
+    }
+
+    private func open(_ name: String) throws -> FileHandle {
+        guard let handle = FileHandle(forReadingAtPath: try regular(path(name))) else {
+            throw ClientFailure.failed("cannot read \(path(name))")
+        }
+        return handle
+    }
+
     /// Opening a pipe would wait for ever.
     private func regular(_ path: String) throws -> String {
         guard FileStatus(path: path)?.kind == .file else {
-            throw ArchiveFault("\(path) is missing")
+            throw ArchiveFault(damage: "\(path) is missing")
         }
         return path
     }

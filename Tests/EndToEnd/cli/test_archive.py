@@ -84,9 +84,9 @@ class ArchiveTests(unittest.TestCase):
         self.assertIn(fails or "", result.stderr)
         return directory or self.directory
 
-    def verify(self, directory=None, *options, fails=None):
+    def verify(self, directory=None, *options, fails=None, code=1):
         result = processes.run([DREC, "verify", directory or self.directory, "--genesis", self.genesis, *options])
-        self.assertEqual(result.returncode, 1 if fails else 0, result.stdout + result.stderr)
+        self.assertEqual(result.returncode, code if fails else 0, result.stdout + result.stderr)
         self.assertIn(fails or "The archive holds", result.stdout)
 
     def assertUnchanged(self):
@@ -147,9 +147,12 @@ class ArchiveTests(unittest.TestCase):
         for name, new, reason in [
             ("tables/reads/more.parquet", content, "not in the manifest"),
             ("tables/reads/.more.parquet", content, "not in the manifest"),
-            (reads, None, "is missing"), (reads, content + b"\0", "does not match"),
-            (reads, content.replace((90_500).to_bytes(8, "little"), bytes(8)), "does not match"),
-            ("tables/audit.sql", b"", "was changed"), ("log/entry/001.receipt", b"", "is damaged"),
+            (reads, None, "is missing"), (reads, content + b"\0", "is damaged"),
+            (reads, content[:-1], "is damaged"), (reads, content[:40], "is damaged"),
+            (reads, content.replace((90_500).to_bytes(8, "little"), bytes(8)), "is damaged"),
+            ("tables/placements/000000000000.parquet", b"PAR1", "is damaged"),
+            ("tables/audit.sql", b"SELECT 1", "was changed"), ("tables/audit.sql", b"", "is incomplete"),
+            ("log/entry/001.receipt", b"", "is damaged"), ("tables/manifest.json", None, "is missing"),
             ("log/entry/001.transaction", flip(-1)((self.older / "log/entry/001.transaction").read_bytes()),
              "not those of the checkpoint"),
             ("tables/manifest.json", b"{", "is damaged"),
@@ -162,7 +165,8 @@ class ArchiveTests(unittest.TestCase):
             (directory / name).unlink(missing_ok=True)
             if new is not None:
                 (directory / name).write_bytes(new)
-            self.verify(directory, fails=reason)
+            is_damage = reason in ("is missing", "is damaged", "is incomplete", "newer drec")
+            self.verify(directory, fails=reason, code=2 if is_damage else 1)
 
     def test_removing_the_manifest_repairs_the_tables(self):
         (self.directory / "tables/reads/000000000000.parquet").unlink()

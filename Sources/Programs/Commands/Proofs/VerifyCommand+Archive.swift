@@ -28,15 +28,14 @@ extension VerifyCommand {
             for inspection in check.inspections { Output.line(inspection.text) }
             return verdict
         } catch let fault as ArchiveFault {
+            let verdict: FileVerdict = fault.isDamage ? .damaged : .invalid
             if json {
-                Output.json(FileVerdict.invalid.added(to: ["reason": .string(fault.description)]))
+                Output.json(verdict.added(to: ["reason": .string(fault.description)]))
             } else {
                 Output.line("The archive does not hold: \(fault).")
-                if fault.description.contains(".parquet") {
-                    Output.note("An unfinished export or copy also causes this.")
-                }
+                if fault.isDamage { Output.note("drec: finish its export, or copy it again.") }
             }
-            return .invalid
+            return verdict
         }
     }
 }

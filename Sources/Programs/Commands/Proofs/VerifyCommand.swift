@@ -51,7 +51,7 @@ struct VerifyCommand: AsyncParsableCommand {
             return (checkpoint.size, checkpoint.root)
         }
         let verdict: FileVerdict = try await verify(demands)
-        if verdict == .damaged {
+        if verdict == .damaged, !isArchive {
             Output.note(
                 """
                 drec: \(file.singleLine) is damaged or of another format. Get it again: a \
@@ -61,10 +61,13 @@ struct VerifyCommand: AsyncParsableCommand {
         guard verdict == .good else { throw verdict.exitCode }
     }
 
-    private func verify(_ demands: ProofCheck.Demands) async throws -> FileVerdict {
-        if FileStatus(path: file + "/log")?.kind == .directory
+    private var isArchive: Bool {
+        FileStatus(path: file + "/log")?.kind == .directory
             || FileStatus(path: file + "/tables") != nil
-        {
+    }
+
+    private func verify(_ demands: ProofCheck.Demands) async throws -> FileVerdict {
+        if isArchive {
             guard online == nil else { throw ValidationError("--online takes a proof or a report") }
             return try verifyArchive(
                 genesis: KeyFile.readFile(genesis, limit: FoundingDocument.byteLimit), demands)
