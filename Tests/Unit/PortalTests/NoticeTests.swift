@@ -187,6 +187,21 @@ final class NoticeTests {
         #expect(try await send(at: newYear).map(\.kind) == [.webhookAdded, .webhookStopped])
     }
 
+    @Test func `queued mail waits and is reported while no mail program is set`() async throws {
+        let clock = WallClock { [newYear] in newYear * 1_000 }
+        let context = try PortalContext(
+            folder: folder, client: NodeClient(transport: CannedNode { _, _ in "" }, clock: clock))
+        let text = Phrase(verbatim: "Hello")
+        let mail = Delivery(
+            recipient: .mail("ann@hill.example"), id: "1",
+            content: .mail(subject: text, text: text, path: "/my", language: "en"), made: 0)
+        try await store.queue.write { try PortalStore.add(mail, $0) }
+        let channels = NotificationChannels(address: "", mailer: nil, webhooks: nil)
+        try await DeliveryQueue(.mail, context, channels).run(mail.recipient, at: clock.now)
+        let waiting = try await store.waitingMail()
+        #expect(waiting.oldest == 0 && waiting.hasFailed)
+    }
+
     @Test func `an earlier login keeps its mail until a day after its access ends`() async throws {
         try await store.forget(key)
         try await store.forgetOldMailboxes(at: newYear)

@@ -68,11 +68,14 @@ struct DeliveryQueue: Routine {
         try await store.remove(delivery)
     }
 
-    /// Messages of a channel that the operator has turned off are dropped.
+    /// Posts are dropped if the operator has turned webhooks off. Mail waits, since its setting may
+    /// merely be missing.
     private func transmit(_ delivery: Delivery) async throws {
         switch (delivery.recipient, delivery.content) {
         case (.mail(let address), .mail(let subject, let text, let path, let language)):
-            guard let mailer = channels.mailer else { return }
+            guard let mailer = channels.mailer else {
+                throw Failure(description: "portal.mail is not set")
+            }
             try await mailer.send(
                 MailMessage(
                     id: delivery.id, sender: mailer.sender, recipient: address,

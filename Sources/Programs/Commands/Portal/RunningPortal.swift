@@ -35,7 +35,9 @@ struct RunningPortal: Sendable {
             troubles.append(
                 NodeTrouble(
                     .mail, "mail cannot be sent; the oldest has waited \(age)",
-                    advice: "Look for \"mail\" in the log. The mail stays queued."))
+                    advice: portal.channels.mailer == nil
+                        ? "Set portal.mail. The mail stays queued."
+                        : "Look for \"mail\" in the log. The mail stays queued."))
         }
         troubles += health.failingDatabases.map {
             NodeTrouble(
