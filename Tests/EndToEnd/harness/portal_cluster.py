@@ -4,6 +4,7 @@ import contextlib
 import datetime
 import json
 import os
+import pathlib
 import re
 import sqlite3
 import time
@@ -15,17 +16,20 @@ from harness.portal_client import Client
 
 
 class PortalCluster:
-    def __init__(self, authorities):
+    def __init__(self, authorities, portal_on_observer=False):
         self.folder = processes.folder("drec portal ")
         # A network of one node has no port for peers.
-        self.network = Network(self.folder, authorities=authorities, observers=int(authorities == 1),
+        observers = int(authorities == 1 or portal_on_observer)
+        self.network = Network(self.folder, authorities=authorities, observers=observers,
                                trial_because="readings with fixed dates")
         processes.at_end(self.network.close)
-        self.node = self.network.nodes[0]
+        self.node = self.network.nodes[-1 if portal_on_observer else 0]
         self.port = processes.free_port()
         self.node.write(portal={"port": self.port})
         self.environment = {}
-        self.network.start(*self.network.authorities)
+        if portal_on_observer:
+            self.trust_observer()
+        self.network.start(*(self.network.nodes if portal_on_observer else self.network.authorities))
         self.network.await_connections(self.network.authorities)
         self.ledger = Ledger(self.network)
         self.account, self.buyer = self.ledger.developer[3], self.ledger.buyer
@@ -38,6 +42,14 @@ class PortalCluster:
         )
         self.token = self.person.token()
         self.day = datetime.date(2024, 1, 1)
+
+    def trust_observer(self):
+        """Makes the first authority and the portal's observer one member."""
+        shown = self.network.drec("key", "show", self.node.settings()["tlsKey"], "--json").stdout
+        readers = pathlib.Path(self.folder, "readers")
+        readers.write_text(json.loads(shown)["publicKey"] + "\n")
+        self.network.authorities[0].write(profileReaders=str(readers))
+        self.node.write(profilesFrom="authority-0")
 
     def drec(self, *arguments, **options):
         return self.network.drec(*arguments, node=self.node, **options)

@@ -189,7 +189,7 @@ def test_a_restore_revives_no_access_and_brings_newer_documents_back(site):
 
 
 @pytest.mark.slow
-def test_restored_orders_wait_for_the_ledger_and_blocks_given_up_later_pause_all_access(site):
+def test_restored_orders_wait_for_the_ledger_and_blocks_given_up_pause_all_access(site):
     node, authorities = site.node, site.network.authorities
     site.drec("account", "delegation", "set", site.buyer, "--roles", "trading",
               *site.ledger.developer)
@@ -239,18 +239,6 @@ def test_restored_orders_wait_for_the_ledger_and_blocks_given_up_later_pause_all
     site.network.await_same_head()
     assert (orders(), site.bought()) == ([], bought)
 
-    # This portal has trusted the ledger, whose blocks are given up only now.
-    for member in authorities:
-        member.stop()
-    node.start(flags=["--resume-signing", "--give-up-lost-blocks"])
-    poll("the portal listens", listens)
-    # The node has yet to catch up, which must not undo this.
-    site.drec("portal", "unlock", "ann", "--config", node.configuration)
-    for member in authorities[1:]:
-        member.start()
-    poll("the token is paused", lambda: "paused" in str(site.act("transfers", {}, "nothing")))
-    assert site.person.ask("POST", "/my/login", {"login": "ann", "password": PASSWORD})[0] == 303
-
     # Authorities that were all restored agree on a chain, but cannot know that it is complete.
     restore(*authorities)
     for member in authorities[1:]:
@@ -258,3 +246,48 @@ def test_restored_orders_wait_for_the_ledger_and_blocks_given_up_later_pause_all
     site.start(["--resume-signing"])
     poll("they hear each other", lambda: "lost their votes too" in node.said(200))
     assert status() == 503
+
+    node.stop()
+    node.start(flags=["--resume-signing", "--give-up-lost-blocks"])
+    poll("the portal listens", listens)
+    # The node has yet to catch up, which must not undo this.
+    site.drec("portal", "unlock", "ann", "--config", node.configuration)
+    poll("the token is paused", lambda: "paused" in str(site.act("transfers", {}, "nothing")))
+    assert site.person.ask("POST", "/my/login", {"login": "ann", "password": PASSWORD})[0] == 303
+
+
+@pytest.mark.slow
+def test_a_restored_observer_hears_from_its_authority_whether_blocks_were_given_up():
+    site = PortalCluster(2, portal_on_observer=True)
+    observer, authorities = site.node, site.network.authorities
+
+    def saved(node):
+        return [f"{site.folder}/{node.name}/monday", "--keys", f"{site.folder}/{node.name} key"]
+
+    def restore(node):
+        node.kill()
+        shutil.rmtree(node.directory)
+        site.drec("node", "restore", *saved(node), "--to", node.directory)
+
+    def answer():
+        """The token's first response after the portal has opened."""
+        site.start()
+        return poll("the portal opens", lambda: (found := site.act("transfers", {}, "nothing"))[0] != 503 and found
+                    or "paused" in str(found) and found)
+
+    for node in site.network.nodes:
+        site.drec("node", "backup", *saved(node), "--config", node.configuration)
+    restore(observer)
+    assert answer()[0] == 422
+
+    for node in site.network.nodes:
+        restore(node)
+    site.network.start(*authorities, flags=["--resume-signing", "--give-up-lost-blocks"])
+    for node in authorities:
+        poll(node.account, lambda node=node: not node.await_agreement()["silentBecause"])
+    # The option is given only once, and the observer starts later.
+    for node in authorities:
+        node.stop()
+    site.network.start(*authorities)
+    assert "paused" in str(answer())
+    site.network.close()

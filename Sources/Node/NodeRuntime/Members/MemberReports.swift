@@ -13,7 +13,11 @@ final class MemberReports: Sendable {
         var observers: [PublicKey: [PublicKey]] = [:]
         var own: PublicKey?
         var source: PublicKey?
+        var blocksGivenUp: Timestamp?
     }
+
+    /// Marks the entry of a report's troubles that holds ``blocksGivenUp``, and is not shown.
+    private static let lossKind: String = "blocksGivenUp"
 
     /// One member must not take all of another's places for observers.
     static let observersPerMember: Int = 8
@@ -34,8 +38,26 @@ final class MemberReports: Sendable {
         state.withLock { $0.reports[authority] }
     }
 
+    var hasVoteKey: Bool { state.withLock { $0.own != nil } }
+
+    /// The latest time at which any authority's operator gave up lost blocks, as far as is known.
+    var blocksGivenUp: Timestamp? { state.withLock { $0.blocksGivenUp } }
+
+    /// The entry that passes ``blocksGivenUp`` on; empty without one.
+    var lossEntry: [ProtoMemberReport.Trouble] {
+        guard let time = blocksGivenUp else { return [] }
+        return [.with { ($0.kind, $0.reason) = (Self.lossKind, String(time.rawValue)) }]
+    }
+
+    func noteBlocksGivenUp(at time: Timestamp) {
+        state.withLock { $0.blocksGivenUp = max(time, $0.blocksGivenUp ?? time) }
+    }
+
     func take(_ bytes: Data, from authority: PublicKey) {
-        guard let report = try? ProtoMemberReport(serializedBytes: bytes) else { return }
+        guard var report = try? ProtoMemberReport(serializedBytes: bytes) else { return }
+        let loss: ProtoMemberReport.Trouble? = report.troubles.first { $0.kind == Self.lossKind }
+        if let time = loss.flatMap({ UInt64($0.reason) }) { noteBlocksGivenUp(at: Timestamp(time)) }
+        report.troubles.removeAll { $0.kind == Self.lossKind }
         let observers: [PublicKey] = report.observers.prefix(Self.observersPerMember).compactMap {
             PublicKey(bytes: $0)
         }

@@ -43,18 +43,4 @@ extension NodeGateway {
     ///
     /// - Throws: ``GatewayError`` if the other members do not answer it soon.
     package func awaitErasures() async throws { try await restoreGate.pass() }
-
-    /// Returns at once, except at an authority that has lost its votes and cannot tell yet whether
-    /// final blocks were lost with them.
-    ///
-    /// - Throws: ``GatewayError`` if it does not find out soon.
-    package func awaitCompleteChain() async throws {
-        let end: ContinuousClock.Instant = .now + RestoreGate.waitingTime
-        while health.operation.agreement?.ownIndex != nil, let silence = health.operation.silence {
-            guard .now < end else {
-                throw GatewayError.unavailable("this node was restored, and \(silence.reason)")
-            }
-            try await Task.sleep(for: RestoreGate.pause)
-        }
-    }
 }

@@ -8,7 +8,7 @@ package import Primitives
 import Synchronization
 
 /// The note that a restore leaves in the portal's folder, until the portal has dealt with it.
-package struct RestoreNote: Codable, Sendable {
+package struct RestoreNote: Codable, Equatable, Sendable {
     /// The time of the backup, in seconds since 1970.
     package let time: UInt64
     /// Whether other authorities have kept the entries that followed the backup.
@@ -21,18 +21,11 @@ package struct RestoreNote: Codable, Sendable {
 
     static func path(_ folder: String) -> String { folder + "/restored.json" }
 
-    /// A finished restore keeps its note here while it trusts the ledger to be complete.
-    private static func finishedPath(_ folder: String) -> String {
-        folder + "/restored-earlier.json"
-    }
-
     /// Nil if there is none. A damaged one counts as the worst case.
     package init?(in folder: String) {
-        self.init(path: Self.path(folder))
-    }
-
-    private init?(path: String) {
-        guard let bytes = FileManager.default.contents(atPath: path) else { return nil }
+        guard let bytes = FileManager.default.contents(atPath: Self.path(folder)) else {
+            return nil
+        }
         self =
             (try? JSONDecoder().decode(Self.self, from: bytes))
             ?? RestoreNote(time: Timestamp(0), isLedgerComplete: false)
@@ -40,24 +33,6 @@ package struct RestoreNote: Codable, Sendable {
 
     package func write(to folder: String) throws {
         try DurableFile.replace(Self.path(folder), with: Array(JSONEncoder().encode(self)))
-    }
-
-    /// Notes that the ledger has lost blocks. The operator may decide that only at a later start,
-    /// so a restore that has trusted the ledger begins again.
-    package static func noteLostBlocks(in folder: String) throws {
-        guard var note = RestoreNote(in: folder) ?? RestoreNote(path: finishedPath(folder)) else {
-            return
-        }
-        note.isLedgerComplete = false
-        try note.write(to: folder)
-    }
-
-    fileprivate func markFinished(in folder: String) throws {
-        let files: FileManager = .default
-        let finished: String = Self.finishedPath(folder)
-        if files.fileExists(atPath: finished) { try files.removeItem(atPath: finished) }
-        guard isLedgerComplete else { return try files.removeItem(atPath: Self.path(folder)) }
-        try files.moveItem(atPath: Self.path(folder), toPath: finished)
     }
 }
 
@@ -68,7 +43,8 @@ package final class Restoration: Routine {
     private let erasures: FollowErasures
     private let node: HostNode
     private let note: Mutex<RestoreNote?>
-    private let hasBegun: Mutex<Bool> = Mutex(false)
+    /// The note for which ``begin()`` has run.
+    private let begun: Mutex<RestoreNote?> = Mutex(nil)
     private let lock: AsyncLock = AsyncLock()
 
     private var context: PortalContext { authenticator.context }
@@ -88,16 +64,22 @@ package final class Restoration: Routine {
 
     package func run(_ time: UInt64, at now: Timestamp) async throws { try await finish() }
 
-    /// The part that needs no ledger. It runs before any routine starts, and only once: the
-    /// operator may unlock a login while the node catches up.
+    /// The part that needs no ledger. It runs before any routine starts, and again only if blocks
+    /// turn out to be lost: the operator may unlock a login while the node catches up.
     func begin() async throws {
-        guard let found = note.withLock({ $0 }), !hasBegun.withLock({ $0 }) else { return }
+        guard var found = note.withLock({ $0 }) else { return }
+        if found.isLedgerComplete, node.mayHaveLostBlocks(Timestamp(found.time)) {
+            found.isLedgerComplete = false
+            try found.write(to: context.folder)
+            note.withLock { $0 = found }
+        }
+        guard begun.withLock({ $0 != found }) else { return }
         if !found.isLedgerComplete { try await store.pauseAllKeys() }
         try await store.endSessionsAndInvitations()
         try await store.write(
             "UPDATE webhook SET stopped = 'the portal was restored' WHERE stopped IS NULL",
             "DELETE FROM delivery WHERE webhook IS NOT NULL")
-        hasBegun.withLock { $0 = true }
+        begun.withLock { $0 = found }
     }
 
     /// Returns at once unless a restore is unfinished. No user may be let in before it returns,
@@ -105,11 +87,14 @@ package final class Restoration: Routine {
     ///
     /// - Throws: if the node cannot catch up with the others.
     package func finish() async throws {
-        guard note.withLock({ $0 != nil }) else { return }
+        guard let unfinished = note.withLock({ $0 }) else { return }
         try await node.catchUp()
+        if unfinished.isLedgerComplete {
+            try await node.awaitNewsOfLostBlocks(Timestamp(unfinished.time))
+        }
         try await lock.run {
-            guard let found = note.withLock({ $0 }) else { return }
             try await begin()
+            guard let found = note.withLock({ $0 }) else { return }
             try await erasures.run(at: context.clock.now)
             // Without empty changes of keys, the ledger has not dated any change of a password.
             let rules: Rules = try await .init(context.client.parametersInForce())
@@ -119,7 +104,7 @@ package final class Restoration: Routine {
             for account in try await store.accountsWithKeys() {
                 try await finish(for: account, backup: Timestamp(found.time))
             }
-            try found.markFinished(in: context.folder)
+            try FileManager.default.removeItem(atPath: RestoreNote.path(context.folder))
             note.withLock { $0 = nil }
         }
     }

@@ -22,6 +22,10 @@ package struct HostNode: Sendable {
     /// Returns when the node has every block that was final at the call, and throws if too few
     /// authorities respond.
     package let catchUp: @Sendable () async throws -> Void
+    /// Whether the authorities may have given up lost blocks since a time, as far as is known yet.
+    package let mayHaveLostBlocks: @Sendable (_ since: Timestamp) -> Bool
+    /// Returns when that is known for good, and throws if it takes too long.
+    package let awaitNewsOfLostBlocks: @Sendable (_ since: Timestamp) async throws -> Void
     /// The roots of all erased profiles; nil if there are still as many as the argument says.
     package let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
     package let devicesWithProfiles: @Sendable (Set<Digest>) async throws -> [Device]
@@ -42,6 +46,8 @@ package struct HostNode: Sendable {
         usesEDM: @escaping @Sendable () async throws -> Bool,
         isTrial: @escaping @Sendable () async throws -> Bool,
         catchUp: @escaping @Sendable () async throws -> Void,
+        mayHaveLostBlocks: @escaping @Sendable (Timestamp) -> Bool,
+        awaitNewsOfLostBlocks: @escaping @Sendable (Timestamp) async throws -> Void,
         erasedProfiles: @escaping @Sendable (Int?) async throws -> [Digest]?,
         devicesWithProfiles: @escaping @Sendable (Set<Digest>) async throws -> [Device],
         ownedDevices: @escaping @Sendable (AccountID) async throws -> DeviceRanges,
@@ -58,6 +64,8 @@ package struct HostNode: Sendable {
         self.usesEDM = usesEDM
         self.isTrial = isTrial
         self.catchUp = catchUp
+        self.mayHaveLostBlocks = mayHaveLostBlocks
+        self.awaitNewsOfLostBlocks = awaitNewsOfLostBlocks
         self.erasedProfiles = erasedProfiles
         self.devicesWithProfiles = devicesWithProfiles
         self.ownedDevices = ownedDevices

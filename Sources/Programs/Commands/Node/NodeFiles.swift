@@ -14,6 +14,8 @@ package enum NodeFiles {
     static func safety(_ data: String) -> String { data + "/safety.sqlite" }
     /// Present from a restore until the node has heard of all later erasures.
     static func restoreMarker(_ data: String) -> String { data + "/restored" }
+    /// Holds the time of the latest start with `--give-up-lost-blocks`.
+    static func lossMarker(_ data: String) -> String { data + "/blocks-given-up" }
     /// The cosigned checkpoint of the log, which may be deleted.
     static func checkpoint(_ data: String) -> String { data + "/checkpoint" }
 

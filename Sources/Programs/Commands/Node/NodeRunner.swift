@@ -48,6 +48,7 @@ enum NodeRunner {
             audience: try audience(configuration, store),
             version: ProgramVersion.number, shares: shares, environment: SystemClock.environment,
             logger: logger)
+        try noteBlocksGivenUp(configuration, in: node.gateway)
         let documents = node.addDocuments(
             try DocumentSettings(configuration, shares, erasures.list), logger: logger)
         await documents.eraseWithdrawn()
@@ -80,6 +81,19 @@ enum NodeRunner {
         limit.isOver()
         logger.info("stopped")
         withExtendedLifetime(lock) {}
+    }
+
+    /// The time outlasts this start, since another node's portal may be restored only later.
+    private static func noteBlocksGivenUp(
+        _ configuration: NodeConfiguration, in gateway: NodeGateway
+    ) throws {
+        let path: String = NodeFiles.lossMarker(configuration.data)
+        if configuration.signingWord?.givesUpLostBlocks == true {
+            try DurableFile.replace(path, with: Array(SystemClock.now.description.utf8))
+        }
+        guard let bytes = FileManager.default.contents(atPath: path) else { return }
+        let time: Moment? = .init(argument: String(decoding: bytes, as: UTF8.self))
+        gateway.noteBlocksGivenUp(at: time?.timestamp ?? SystemClock.now)
     }
 
     private static func fileWatch(_ configuration: NodeConfiguration) -> FileWatch {

@@ -26,21 +26,12 @@ extension NodeRunner {
         guard let portal = configuration.portal else { return nil }
         let host: DRECNode = ports.node
         let logger: Logger = ports.logger
-        let node: HostNode = HostNode(host, store, profiles) {
-            // Restored authorities can agree on a chain that lacks the blocks which ended access.
-            guard configuration.signingWord?.givesUpLostBlocks == false,
-                RestoreNote(in: PortalFiles.folder(configuration.data)) != nil
-            else { return }
-            try await host.gateway.awaitCompleteChain()
-        }
+        let node: HostNode = HostNode(host, store, profiles)
         let context: PortalContext = try PortalFiles.open(
             configuration, shares: ports.shares,
             survey: StoredSurvey(store: store, clock: .command),
             pass: host.gateway.portalPass, logger: logger)
         try context.store.listErasures { erasures.add($0) }
-        if configuration.signingWord?.givesUpLostBlocks == true {
-            try RestoreNote.noteLostBlocks(in: context.folder)
-        }
         let channels: NotificationChannels = NotificationChannels(
             address: portal.link,
             mailer: portal.mail.map {
@@ -77,11 +68,7 @@ extension NodeRunner {
 }
 
 extension HostNode {
-    /// - Parameter afterCatchUp: throws if the portal cannot rely on the chain yet.
-    init(
-        _ node: DRECNode, _ store: ChainStore, _ profiles: ProfileStore,
-        afterCatchUp: @escaping @Sendable () async throws -> Void = {}
-    ) {
+    init(_ node: DRECNode, _ store: ChainStore, _ profiles: ProfileStore) {
         self.init(
             ledger: GatewayLedger(gateway: node.gateway),
             chain: StoredChain(
@@ -93,8 +80,9 @@ extension HostNode {
             catchUp: {
                 try await node.gateway.catchUp()
                 try await node.gateway.awaitErasures()
-                try await afterCatchUp()
             },
+            mayHaveLostBlocks: { node.gateway.mayHaveLostBlocks(since: $0) },
+            awaitNewsOfLostBlocks: { try await node.gateway.awaitNewsOfLostBlocks(since: $0) },
             erasedProfiles: { try await profiles.erasedRoots(unlessCount: $0) },
             devicesWithProfiles: { roots in
                 try await store.read { try $0.devices(withProfiles: roots) }
