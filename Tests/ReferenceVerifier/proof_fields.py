@@ -5,7 +5,8 @@ MESSAGES = {
     "TransactionBody": {
         1: ("version", "u32"), 2: ("network", "bytes"), 3: ("account", "u64"), 4: ("signers", ["Signer"]),
         5: ("not_after", "u64"), 6: ("channel", "enum"), 7: ("reads_root", "bytes"), 8: ("reads_count", "u32"),
-        16: ("set_parameters", "SetParameters"), 17: ("set_yield", "SetYield"),
+        9: ("group", "GroupPlace"), 10: ("round", "Round"), 11: ("conditions", ["Condition"]),
+        12: ("refers_back", "u32"), 16: ("set_parameters", "SetParameters"), 17: ("set_yield", "SetYield"),
         18: ("approve_account", "ApproveAccount"), 19: ("suspend_account", "SuspendAccount"),
         20: ("cancel_pending", "CancelPending"), 21: ("propose_authority_change", "ProposeAuthorityChange"),
         22: ("approve_authority_change", "ApproveAuthorityChange"),
@@ -23,7 +24,7 @@ MESSAGES = {
         54: ("replace_meter", "ReplaceMeter"), 55: ("commit_document", "CommitDocument"),
         56: ("review_document", "ReviewDocument"), 57: ("replace_takeover_key", "ReplaceTakeoverKey"),
         58: ("inspect", "Inspect"), 59: ("declare", "Declare"), 60: ("waive_allowance", "WaiveAllowance"),
-        61: ("change_sponsor", "ChangeSponsor"), 70: ("submit_reads", "SubmitReads"),
+        61: ("change_sponsor", "ChangeSponsor"), 62: ("end_round", "EndRound"), 70: ("submit_reads", "SubmitReads"),
         71: ("submit_evidence", "SubmitEvidence"), 72: ("attest", "Attest"),
         73: ("revoke_attestation", "RevokeAttestation"), 74: ("issue", "Issue"),
         75: ("withdraw_reads", "WithdrawReads"), 90: ("mint", "Mint"), 91: ("trade", "Trade"),
@@ -37,6 +38,7 @@ MESSAGES = {
     },
     "Receipt": {
         1: ("log_index", "u64"), 2: ("height", "u64"), 3: ("time", "u64"), 4: ("events", ["Event"]),
+        5: ("previous_round", "u64"),
     },
     "Header": {
         1: ("version", "u32"), 2: ("network", "bytes"), 3: ("epoch", "u64"), 4: ("height", "u64"), 5: ("view", "u64"),
@@ -113,6 +115,16 @@ MESSAGES = {
     },
     "Signer": {
         1: ("public_key", "bytes"), 2: ("nonce", "u64"),
+    },
+    "GroupPlace": {
+        1: ("hash", "bytes"), 2: ("position", "u32"), 3: ("steps", "u32"),
+    },
+    "Round": {
+        1: ("operation", "bytes"), 2: ("role", "u32"), 3: ("number", "u32"), 4: ("is_last", "bool"),
+        5: ("user_data", "bytes"),
+    },
+    "Condition": {
+        1: ("subject", "enum"), 2: ("number", "u64"), 3: ("read_before", "u64"),
     },
     "SetParameters": {
         1: ("effective", "u64"), 2: ("parameters", "Parameters"),
@@ -234,6 +246,9 @@ MESSAGES = {
     },
     "ChangeSponsor": {
         1: ("client", "u64"), 2: ("former", "u64"), 3: ("sponsor", "u64"),
+    },
+    "EndRound": {
+
     },
     "SubmitReads": {
         1: ("defer_mint", "bool"), 2: ("replaces", ["ReplacedReads"]), 3: ("counters", ["CorrectedCounter"]),

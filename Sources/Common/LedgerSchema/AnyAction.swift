@@ -59,6 +59,7 @@ extension AnyAction {
         case .declare(let action): DeclarationActions.declare.of(action)
         case .waiveAllowance(let action): DeclarationActions.waiveAllowance.of(action)
         case .changeSponsor(let action): AccountActions.changeSponsor.of(action)
+        case .endRound(let action): OperationActions.endRound.of(action)
         case .setRate(let action): MarketActions.setRate.of(action)
         case .transferUnits(let action): MarketActions.transfer.of(action)
         case .extendOffer(let action): MarketActions.extend.of(action)

@@ -3,6 +3,10 @@ package enum LedgerLimits {
     /// The largest device that the papers of a product line cover (L81).
     package static let productLineWatts: UInt64 = 500
     package static let transactionBytes = 256 * 1_024
+    package static let groupSteps: Int = 300
+    package static let groupBytes: Int = 1_024 * 1_024
+    package static let operationIDBytes: Int = 16
+    package static let operationSeconds: UInt64 = 35 * 86_400
     package static let blockBytes = 4 * 1_024 * 1_024
     package static let headerBytes = 1_024
     package static let signers = 64

@@ -10,7 +10,7 @@ package struct Rules: Sendable {
 
     package init(_ parameters: ProtoParameters) { number = parameters.rules }
 
-    fileprivate init(number: UInt64) { self.number = number }
+    package init(number: UInt64) { self.number = number }
 
     package func allows(_ action: ActionName) -> Bool { number >= action.firstRules }
 
@@ -112,6 +112,7 @@ package struct Rules: Sendable {
     package var takesEnergyOfSampledDevices: Bool { number >= 10 }
 
     package var spendsAllowanceOnRequest: Bool { number >= 11 }
+    package var hasOperations: Bool { number >= 11 }
 
     /// The number of the rules that brought a difference.
     static func first(with difference: KeyPath<Rules, Bool>) -> UInt64 {
@@ -156,6 +157,7 @@ extension ActionName {
             8
         case .setRate, .recordClaim, .recall, .inspect: 9
         case .commentOnProposal, .declare, .waiveAllowance, .changeSponsor: 10
+        case .endRound: 11
         }
     }
 }

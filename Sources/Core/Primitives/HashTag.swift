@@ -12,6 +12,10 @@ package struct HashTag: Sendable {
 
     /// Signed by each signer of a transaction; its hash is the transaction's id.
     package static let transaction = HashTag("drec/transaction/v1")
+    /// Signed by each step of a group, over all of its steps.
+    package static let group: HashTag = HashTag("drec/group/v1")
+    /// The id that this program gives an operation, and the secret that hides its request.
+    package static let operation: HashTag = HashTag("drec/operation/v1")
     /// The hash of a block's header.
     package static let header = HashTag("drec/header/v1")
     /// The hash of an authority set.

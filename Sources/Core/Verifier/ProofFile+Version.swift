@@ -29,7 +29,7 @@ extension ProofFile {
         case ninth
         /// A registry's certificates in escrow, too.
         case tenth
-        /// Submissions and mints that ask to spend allowance, too.
+        /// Requests to spend allowance, and groups, rounds and conditions, too.
         case eleventh
 
         package static func < (left: Version, right: Version) -> Bool {
@@ -43,9 +43,12 @@ extension ProofFile {
 extension ProtoTransactionBody {
     /// The first version of the format that knows all of it; nil for what is in no proof.
     package var proofVersion: ProofFile.Version? {
-        guard !usesAllowance else { return .eleventh }
-        return actionVersion.map { statesPanels ? .ninth : hasSixthVersionField ? .sixth : $0 }
+        guard let actionVersion else { return nil }
+        guard !usesAllowance, !isOfOperation else { return .eleventh }
+        return statesPanels ? .ninth : hasSixthVersionField ? .sixth : actionVersion
     }
+
+    private var isOfOperation: Bool { hasGroup || hasRound || !conditions.isEmpty }
 
     private var usesAllowance: Bool {
         switch action {
@@ -105,7 +108,7 @@ extension ProtoTransactionBody {
         case .recall: .ninth
         case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
             .recordClaim, .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance,
-            .changeSponsor:
+            .changeSponsor, .endRound:
             nil
         }
     }
@@ -140,6 +143,7 @@ extension ProtoTransactionBody {
             action.step == .open
                 ? .ownRole(.attesting) : action.step == .replace ? .role(.trading) : nil
         case .setRate, .inspect, .commentOnProposal, .declare, .waiveAllowance, .changeSponsor: nil
+        case .endRound: nil
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,

@@ -229,6 +229,9 @@ package nonisolated struct ProtoReceipt: Sendable {
 
   package var events: [ProtoEvent] = []
 
+  /// from rules 11 on: log index + 1 of the first step of the round before
+  package var previousRound: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1342,7 +1345,7 @@ nonisolated extension ProtoCertificateStatus: SwiftProtobuf._ProtoNameProviding 
 
 nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Receipt"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}log_index\0\u{1}height\0\u{1}time\0\u{1}events\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}log_index\0\u{1}height\0\u{1}time\0\u{1}events\0\u{3}previous_round\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1354,6 +1357,7 @@ nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.height) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.events) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.previousRound) }()
       default: break
       }
     }
@@ -1372,6 +1376,9 @@ nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if !self.events.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.events, fieldNumber: 4)
     }
+    if self.previousRound != 0 {
+      try visitor.visitSingularUInt64Field(value: self.previousRound, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1380,6 +1387,7 @@ nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.height != rhs.height {return false}
     if lhs.time != rhs.time {return false}
     if lhs.events != rhs.events {return false}
+    if lhs.previousRound != rhs.previousRound {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -28,6 +28,54 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
+package nonisolated enum ProtoConditionSubject: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+
+  /// number: any document of the thread, or one of its sales
+  case thread // = 1
+
+  /// number: the entry that asked
+  case reservation // = 2
+
+  /// number: the account that is their author
+  case documents // = 3
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .thread
+    case 2: self = .reservation
+    case 3: self = .documents
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .thread: return 1
+    case .reservation: return 2
+    case .documents: return 3
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoConditionSubject] = [
+    .unspecified,
+    .thread,
+    .reservation,
+    .documents,
+  ]
+
+}
+
 package nonisolated enum ProtoChannel: SwiftProtobuf.Enum, Swift.CaseIterable {
   package typealias RawValue = Int
   case unspecified // = 0
@@ -1198,7 +1246,7 @@ package nonisolated enum ProtoAnswer: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// One transaction as it travels. The signatures stand in the order of the body's signers.
+/// One transaction as it travels, or a group of them. The signatures stand in the order of the body's signers.
 package nonisolated struct ProtoSignedTransaction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1219,6 +1267,9 @@ package nonisolated struct ProtoSignedTransaction: Sendable {
   package var hasReads: Bool {self._reads != nil}
   /// Clears the value of `reads`. Subsequent reads from it will return its default value.
   package mutating func clearReads() {self._reads = nil}
+
+  /// from rules 11 on: a group's 2 to 300 steps, and no field above
+  package var steps: [ProtoSignedTransaction] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1277,6 +1328,38 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
   package var readsCount: UInt32 {
     get {_storage._readsCount}
     set {_uniqueStorage()._readsCount = newValue}
+  }
+
+  /// From rules 11 on:
+  package var group: ProtoGroupPlace {
+    get {_storage._group ?? ProtoGroupPlace()}
+    set {_uniqueStorage()._group = newValue}
+  }
+  /// Returns true if `group` has been explicitly set.
+  package var hasGroup: Bool {_storage._group != nil}
+  /// Clears the value of `group`. Subsequent reads from it will return its default value.
+  package mutating func clearGroup() {_uniqueStorage()._group = nil}
+
+  /// in a group only in its first step
+  package var round: ProtoRound {
+    get {_storage._round ?? ProtoRound()}
+    set {_uniqueStorage()._round = newValue}
+  }
+  /// Returns true if `round` has been explicitly set.
+  package var hasRound: Bool {_storage._round != nil}
+  /// Clears the value of `round`. Subsequent reads from it will return its default value.
+  package mutating func clearRound() {_uniqueStorage()._round = nil}
+
+  /// in a group only in its first step
+  package var conditions: [ProtoCondition] {
+    get {_storage._conditions}
+    set {_uniqueStorage()._conditions = newValue}
+  }
+
+  /// the action's reference is to the step that stands this far before
+  package var refersBack: UInt32 {
+    get {_storage._refersBack}
+    set {_uniqueStorage()._refersBack = newValue}
   }
 
   package var action: OneOf_Action? {
@@ -1582,6 +1665,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .changeSponsor(newValue)}
   }
 
+  package var endRound: ProtoEndRound {
+    get {
+      if case .endRound(let v)? = _storage._action {return v}
+      return ProtoEndRound()
+    }
+    set {_uniqueStorage()._action = .endRound(newValue)}
+  }
+
   /// Generation, 70 to 89.
   package var submitReads: ProtoSubmitReads {
     get {
@@ -1827,6 +1918,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case declare(ProtoDeclare)
     case waiveAllowance(ProtoWaiveAllowance)
     case changeSponsor(ProtoChangeSponsor)
+    case endRound(ProtoEndRound)
     /// Generation, 70 to 89.
     case submitReads(ProtoSubmitReads)
     case submitEvidence(ProtoSubmitEvidence)
@@ -1873,6 +1965,80 @@ package nonisolated struct ProtoSigner: Sendable {
 
   /// used once by this key
   package var nonce: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A group applies in a row, or not at all. Each step is an entry of its own.
+package nonisolated struct ProtoGroupPlace: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// "drec/group/v1" over the SHA-256 of each step's body without this hash
+  package var hash: Data = Data()
+
+  /// from 0
+  package var position: UInt32 = 0
+
+  /// 2 to 300
+  package var steps: UInt32 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// An operation is an id with numbered rounds. Only the next round of an unfinished operation applies.
+package nonisolated struct ProtoRound: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 16 bytes; belongs to the first signer's own account and to the role
+  package var operation: Data = Data()
+
+  /// one role that the first signer's key holds
+  package var role: UInt32 = 0
+
+  /// from 0
+  package var number: UInt32 = 0
+
+  package var isLast: Bool = false
+
+  /// up to 32 bytes, which the ledger keeps and does not read
+  package var userData: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// The transaction is refused if its subject has changed since its author read it.
+package nonisolated struct ProtoCondition: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var subject: ProtoConditionSubject = .unspecified
+
+  package var number: UInt64 = 0
+
+  /// no entry from this log index on has changed the subject
+  package var readBefore: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Uses up a round and does nothing else, so that no other attempt at that round can apply.
+package nonisolated struct ProtoEndRound: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3926,6 +4092,10 @@ package nonisolated struct ProtoChangeSponsor: Sendable {
 
 fileprivate nonisolated let _protobuf_package = "drec.v1"
 
+nonisolated extension ProtoConditionSubject: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0CONDITION_SUBJECT_UNSPECIFIED\0\u{1}CONDITION_SUBJECT_THREAD\0\u{1}CONDITION_SUBJECT_RESERVATION\0\u{1}CONDITION_SUBJECT_DOCUMENTS\0")
+}
+
 nonisolated extension ProtoChannel: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0CHANNEL_UNSPECIFIED\0\u{1}CHANNEL_API\0\u{1}CHANNEL_WEB\0\u{1}CHANNEL_CSV\0\u{1}CHANNEL_CLI\0\u{1}CHANNEL_PAYMENT_EVENT\0")
 }
@@ -4016,7 +4186,7 @@ nonisolated extension ProtoAnswer: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SignedTransaction"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}body\0\u{1}signatures\0\u{1}reads\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}body\0\u{1}signatures\0\u{1}reads\0\u{1}steps\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4027,6 +4197,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
       case 1: try { try decoder.decodeSingularBytesField(value: &self.body) }()
       case 2: try { try decoder.decodeRepeatedBytesField(value: &self.signatures) }()
       case 3: try { try decoder.decodeSingularMessageField(value: &self._reads) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.steps) }()
       default: break
       }
     }
@@ -4046,6 +4217,9 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
     try { if let v = self._reads {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
     } }()
+    if !self.steps.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.steps, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4053,6 +4227,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
     if lhs.body != rhs.body {return false}
     if lhs.signatures != rhs.signatures {return false}
     if lhs._reads != rhs._reads {return false}
+    if lhs.steps != rhs.steps {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4060,7 +4235,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{3}comment_on_proposal\0\u{4}\u{9}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{1}declare\0\u{3}waive_allowance\0\u{3}change_sponsor\0\u{4}\u{9}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{1}group\0\u{1}round\0\u{1}conditions\0\u{3}refers_back\0\u{4}\u{4}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{3}comment_on_proposal\0\u{4}\u{9}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{1}inspect\0\u{1}declare\0\u{3}waive_allowance\0\u{3}change_sponsor\0\u{3}end_round\0\u{4}\u{8}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -4071,6 +4246,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
     var _channel: ProtoChannel = .unspecified
     var _readsRoot: Data = Data()
     var _readsCount: UInt32 = 0
+    var _group: ProtoGroupPlace? = nil
+    var _round: ProtoRound? = nil
+    var _conditions: [ProtoCondition] = []
+    var _refersBack: UInt32 = 0
     var _action: ProtoTransactionBody.OneOf_Action?
 
       // This property is used as the initial default value for new instances of the type.
@@ -4090,6 +4269,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       _channel = source._channel
       _readsRoot = source._readsRoot
       _readsCount = source._readsCount
+      _group = source._group
+      _round = source._round
+      _conditions = source._conditions
+      _refersBack = source._refersBack
       _action = source._action
     }
   }
@@ -4117,6 +4300,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
         case 6: try { try decoder.decodeSingularEnumField(value: &_storage._channel) }()
         case 7: try { try decoder.decodeSingularBytesField(value: &_storage._readsRoot) }()
         case 8: try { try decoder.decodeSingularUInt32Field(value: &_storage._readsCount) }()
+        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._group) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._round) }()
+        case 11: try { try decoder.decodeRepeatedMessageField(value: &_storage._conditions) }()
+        case 12: try { try decoder.decodeSingularUInt32Field(value: &_storage._refersBack) }()
         case 16: try {
           var v: ProtoSetParameters?
           var hadOneofValue = false
@@ -4598,6 +4785,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
             _storage._action = .changeSponsor(v)
           }
         }()
+        case 62: try {
+          var v: ProtoEndRound?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .endRound(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .endRound(v)
+          }
+        }()
         case 70: try {
           var v: ProtoSubmitReads?
           var hadOneofValue = false
@@ -4959,6 +5159,18 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       if _storage._readsCount != 0 {
         try visitor.visitSingularUInt32Field(value: _storage._readsCount, fieldNumber: 8)
       }
+      try { if let v = _storage._group {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._round {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      if !_storage._conditions.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._conditions, fieldNumber: 11)
+      }
+      if _storage._refersBack != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._refersBack, fieldNumber: 12)
+      }
       switch _storage._action {
       case .setParameters?: try {
         guard case .setParameters(let v)? = _storage._action else { preconditionFailure() }
@@ -5108,6 +5320,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
         guard case .changeSponsor(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 61)
       }()
+      case .endRound?: try {
+        guard case .endRound(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 62)
+      }()
       case .submitReads?: try {
         guard case .submitReads(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 70)
@@ -5227,6 +5443,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
         if _storage._channel != rhs_storage._channel {return false}
         if _storage._readsRoot != rhs_storage._readsRoot {return false}
         if _storage._readsCount != rhs_storage._readsCount {return false}
+        if _storage._group != rhs_storage._group {return false}
+        if _storage._round != rhs_storage._round {return false}
+        if _storage._conditions != rhs_storage._conditions {return false}
+        if _storage._refersBack != rhs_storage._refersBack {return false}
         if _storage._action != rhs_storage._action {return false}
         return true
       }
@@ -5267,6 +5487,155 @@ nonisolated extension ProtoSigner: SwiftProtobuf.Message, SwiftProtobuf._Message
   package static func ==(lhs: ProtoSigner, rhs: ProtoSigner) -> Bool {
     if lhs.publicKey != rhs.publicKey {return false}
     if lhs.nonce != rhs.nonce {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoGroupPlace: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".GroupPlace"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}hash\0\u{1}position\0\u{1}steps\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.hash) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.position) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.steps) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.hash.isEmpty {
+      try visitor.visitSingularBytesField(value: self.hash, fieldNumber: 1)
+    }
+    if self.position != 0 {
+      try visitor.visitSingularUInt32Field(value: self.position, fieldNumber: 2)
+    }
+    if self.steps != 0 {
+      try visitor.visitSingularUInt32Field(value: self.steps, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoGroupPlace, rhs: ProtoGroupPlace) -> Bool {
+    if lhs.hash != rhs.hash {return false}
+    if lhs.position != rhs.position {return false}
+    if lhs.steps != rhs.steps {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRound: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Round"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}operation\0\u{1}role\0\u{1}number\0\u{3}is_last\0\u{3}user_data\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.operation) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.role) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.number) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.isLast) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.userData) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.operation.isEmpty {
+      try visitor.visitSingularBytesField(value: self.operation, fieldNumber: 1)
+    }
+    if self.role != 0 {
+      try visitor.visitSingularUInt32Field(value: self.role, fieldNumber: 2)
+    }
+    if self.number != 0 {
+      try visitor.visitSingularUInt32Field(value: self.number, fieldNumber: 3)
+    }
+    if self.isLast != false {
+      try visitor.visitSingularBoolField(value: self.isLast, fieldNumber: 4)
+    }
+    if !self.userData.isEmpty {
+      try visitor.visitSingularBytesField(value: self.userData, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRound, rhs: ProtoRound) -> Bool {
+    if lhs.operation != rhs.operation {return false}
+    if lhs.role != rhs.role {return false}
+    if lhs.number != rhs.number {return false}
+    if lhs.isLast != rhs.isLast {return false}
+    if lhs.userData != rhs.userData {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoCondition: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Condition"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}subject\0\u{1}number\0\u{3}read_before\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.subject) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.number) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.readBefore) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.subject != .unspecified {
+      try visitor.visitSingularEnumField(value: self.subject, fieldNumber: 1)
+    }
+    if self.number != 0 {
+      try visitor.visitSingularUInt64Field(value: self.number, fieldNumber: 2)
+    }
+    if self.readBefore != 0 {
+      try visitor.visitSingularUInt64Field(value: self.readBefore, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoCondition, rhs: ProtoCondition) -> Bool {
+    if lhs.subject != rhs.subject {return false}
+    if lhs.number != rhs.number {return false}
+    if lhs.readBefore != rhs.readBefore {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoEndRound: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".EndRound"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap()
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    // Load everything into unknown fields
+    while try decoder.nextFieldNumber() != nil {}
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoEndRound, rhs: ProtoEndRound) -> Bool {
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

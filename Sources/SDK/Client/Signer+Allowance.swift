@@ -47,7 +47,7 @@ extension Signer {
 
 extension ProtoTransactionBody.OneOf_Action {
     /// The same action with a request to spend allowance; nil if it cannot spend any.
-    fileprivate var requestingAllowance: Self? {
+    var requestingAllowance: Self? {
         switch self {
         case .submitReads(var action) where !action.deferMint:
             action.usesAllowance = true

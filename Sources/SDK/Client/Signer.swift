@@ -58,6 +58,11 @@ package struct Signer: Sendable {
         return joined
     }
 
+    /// The first key by itself.
+    func alone(for account: AccountID) -> Signer {
+        Signer(client: client, account: account, keys: [keys[0]], path: path)
+    }
+
     /// The same signer, which asks for the network and the nonces now instead of for every
     /// transaction. It asks again only where another program has taken a nonce.
     package func forManyTransactions() async throws -> Signer {

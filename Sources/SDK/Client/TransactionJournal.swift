@@ -63,6 +63,12 @@ package struct SignedBytes: Sendable {
         nonce = Nonce(body.signers.first?.nonce ?? 0)
         notAfter = body.notAfter
     }
+
+    /// Of a group, or of a plain transaction.
+    init(firstStepOf bytes: Data) throws {
+        let envelope: ProtoSignedTransaction = try .init(serializedBytes: bytes)
+        try self.init(envelope.steps.first?.canonicalBytes ?? bytes)
+    }
 }
 
 extension NodeClient {

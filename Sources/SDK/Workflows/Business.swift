@@ -47,16 +47,24 @@ package struct Business: Sendable {
     package var client: NodeClient { signer.client }
     var now: Timestamp { client.clock.now }
 
-    /// - Parameter text: nil for a field that was not sent; empty for one that was cleared.
+    /// - Parameters:
+    ///   - text: nil for a field that was not sent; empty for one that was cleared.
+    ///   - request: nil for work that nobody will repeat.
     /// - Throws: ``InvalidRequest`` before anything is signed, ``UnreadableDocument``.
     package func perform(
-        _ procedure: Procedure, _ text: @escaping RequestText, files: [DocumentFile] = []
+        _ procedure: Procedure, _ text: @escaping RequestText, files: [DocumentFile] = [],
+        as request: OperationRequest? = nil, confirm: (Phrase) async throws -> Void = { _ in }
     ) async throws -> Outcome {
         let text: RequestText = try await numberingDevices(in: text)
+        let operation: OperationRequest =
+            request ?? OperationRequest("\(procedure)", roles: procedure.roles)
         let result = try await ProposalLog.collect {
             try await accountingToClients(after: procedure, text) {
                 try await Signer.repeatable(if: Self.repeatable.contains(procedure)) {
-                    try await carryOut(procedure, text, files)
+                    try await outcome(
+                        of: signer.run(operation, channel: channel, confirm: confirm) {
+                            try await fill($0, for: procedure, text, files)
+                        })
                 }
             }
         }
@@ -64,6 +72,41 @@ package struct Business: Sendable {
         return Outcome(
             number: result.value.number,
             message: Phrase(sentences: result.proposals.map { $0.phrase(at: now) }))
+    }
+
+    /// A step that became a proposal is not reported as done.
+    package func outcome(of finished: FinishedOperation<Summary>) async throws -> Outcome {
+        let proposals: [Phrase] = finished.receipts.compactMap { $0.proposalState(at: now) }
+        let message: Phrase =
+            if proposals.isEmpty {
+                try await finished.value?.phrase(finished.receipts) ?? Phrase("It was done before.")
+            } else {
+                Phrase(sentences: proposals)
+            }
+        return Outcome(number: finished.number ?? LogIndex(0), message: message)
+    }
+
+    /// Plans a procedure's next round.
+    package func fill(
+        _ plan: Plan, for procedure: Procedure, _ text: @escaping RequestText,
+        _ files: [DocumentFile]
+    ) async throws -> Summary {
+        var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
+        if procedure != .publish {
+            _ = try await input.invalid.attempt(.files) { try DocumentFile.check(files) }
+        }
+        switch procedure {
+        // Sales and documents.
+
+        // Reviews, recalls, registries, devices and oversight.
+
+        default: return unplanned(try await carryOut(procedure, text, &input, files), in: plan)
+        }
+    }
+
+    private func unplanned(_ outcome: Outcome, in plan: Plan) -> Summary {
+        plan.result = .entry(outcome.number)
+        return Summary(outcome.message)
     }
 
     /// Takes the steps that follow a procedure's deciding transaction, where a kill has left them
@@ -85,13 +128,10 @@ package struct Business: Sendable {
     }
 
     private func carryOut(
-        _ procedure: Procedure, _ text: @escaping RequestText, _ files: [DocumentFile]
+        _ procedure: Procedure, _ text: @escaping RequestText, _ input: inout RequestReader,
+        _ files: [DocumentFile]
     ) async throws -> Outcome {
-        var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
-        if procedure != .publish {
-            _ = try await input.invalid.attempt(.files) { try DocumentFile.check(files) }
-        }
-        return switch procedure {
+        switch procedure {
         case .request: try await request(&input)
         case .counter: try await counter(&input)
         case .agree: try await agree(&input)

@@ -39,6 +39,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case declare = 59
     case waiveAllowance = 60
     case changeSponsor = 61
+    case endRound = 62
     case submitReads = 70
     case submitEvidence = 71
     case attest = 72
@@ -130,6 +131,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .declare: .declare
             case .waiveAllowance: .waiveAllowance
             case .changeSponsor: .changeSponsor
+            case .endRound: .endRound
             }
     }
 }

@@ -37,6 +37,10 @@ extension RefusalCode {
         case .overflow: "A number would exceed 64 bits."
         case .textInvalid: "A text is too long, empty, or has control characters."
         case .countInvalid: "A list has too few or too many items."
+        case .groupInvalid: "The steps do not form a group."
+        case .roundInvalid: "The round does not follow from its operation's earlier ones."
+        case .roundUsed: "Another transaction has used this round of the operation."
+        case .conditionOutdated: "Something that the transaction relies on has changed."
         default: "The transaction is already final."
         }
     }

@@ -27,6 +27,10 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case textInvalid = 119
     case countInvalid = 120
     case alreadyFinal = 121
+    case groupInvalid = 122
+    case roundInvalid = 123
+    case roundUsed = 124
+    case conditionOutdated = 125
 
     // Accounts and keys.
     case accountUnknown = 200

@@ -12,13 +12,17 @@ extension NodeClient {
     /// - Throws: ``ItemRefused`` if one of those items is refused, ``NonceTaken``, or
     ///   ``ClientFailure``.
     func submit(_ bytes: Data, itemsOf list: String? = nil) async throws -> FinalReceipt {
-        let answer = try await sayingWhatFor {
+        let answer = try await post(transaction: bytes)
+        try requireFinal(answer, itemsOf: list)
+        return try FinalReceipt(answer)
+    }
+
+    func post(transaction bytes: Data) async throws -> Answer {
+        try await sayingWhatFor {
             try await send(
                 .post, memberURL + MemberResource.transactions.path, body: Array(bytes),
                 type: "application/protobuf", prefer: "wait=30")
         }
-        try requireFinal(answer, itemsOf: list)
-        return try FinalReceipt(answer)
     }
 
     /// - Throws: the errors of ``submit(_:itemsOf:)``, unless the transaction is final.

@@ -92,7 +92,10 @@ package struct NodeClient: Sendable {
     ///
     /// - Parameter gap: the number of nonces to skip, as far as there are enough left.
     package func nextNonce(of key: PublicKey, leavingOut gap: UInt64 = 0) async throws -> Nonce {
-        let highest = try await find(.key(key))?.highestNonce ?? 0
+        try await Self.nonce(after: find(.key(key))?.highestNonce ?? 0, leavingOut: gap)
+    }
+
+    static func nonce(after highest: UInt64, leavingOut gap: UInt64) throws -> Nonce {
         guard highest < .max else {
             throw ClientFailure.failed(Phrase("The key has used its last nonce. Use another key."))
         }

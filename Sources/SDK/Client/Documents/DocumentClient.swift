@@ -18,6 +18,8 @@ package struct OpenedDocument: Sendable {
     package fileprivate(set) var isLost: Bool = false
     /// Checked against the chain's commitment.
     package let contents: Document?
+    /// Those of the contents, with references to earlier steps as their entries' numbers.
+    package let fields: [String: String]
 
     /// Contents that do not match the commitment count as unavailable.
     package init(
@@ -30,9 +32,8 @@ package struct OpenedDocument: Sendable {
         self.header = header
         self.status = status == .found && !isGenuine ? .unavailable : status
         contents = isGenuine ? parsed : nil
+        fields = DocumentDraft.resolving(contents?.fields ?? [:], at: header.number)
     }
-
-    package var fields: [String: String] { contents?.fields ?? [:] }
 }
 
 /// Uploads and reads the contents of documents, with requests that one key signs.

@@ -7,12 +7,12 @@ extension RefusalCode {
         switch self {
         case .malformed, .notCanonical, .wrongVersion, .actionMissing, .channelMissing,
             .signersInvalid, .signatureCountWrong, .signatureInvalid, .readsNotBound,
-            .readsNotExpected:
+            .readsNotExpected, .groupInvalid, .roundInvalid:
             Phrase("Update the program that sent it, or report this to its maker.")
         case .tooLarge, .tooManyLots, .tooLargeToCorrect: Phrase("Split it into smaller parts.")
         case .wrongNetwork: Phrase("Check which node you are connected to.")
         case .expired, .expiresTooLate: Phrase("Check your computer's clock and try again.")
-        case .nonceUsed, .nonceTooOld: Phrase("Try again.")
+        case .nonceUsed, .nonceTooOld, .roundUsed, .conditionOutdated: Phrase("Try again.")
         case .unknownKey, .keyRemoved: Phrase("Sign with a current key of the account.")
         case .overflow, .textInvalid, .accountKindInvalid, .rolesInvalid, .delegateInvalid,
             .commitmentInvalid, .deviceKindInvalid, .fuelNotSolar, .typeCodeInvalid,

@@ -23,8 +23,7 @@ extension ListResource<V1.Proposal> {
 
 extension NodeClient {
     func receipt(ofRepeated proposal: LogIndex) async throws -> FinalReceipt {
-        var receipt: FinalReceipt = try .init(
-            Answer(status: 200, bytes: await bytes(.entry(proposal))))
+        var receipt: FinalReceipt = try await receipt(of: proposal)
         receipt.isRepeated = true
         if let made = receipt.proposal { ProposalLog.current?.add(made) }
         return receipt

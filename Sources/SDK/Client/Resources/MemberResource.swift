@@ -4,6 +4,7 @@ import Primitives
 enum MemberResource {
     static let operation = Resource<WithJSON<V1.Operation>>("/v1/operation")
     static let dryRun = Resource<V1.RefusedRows>("/v1/dry-run")
+    static let triedSteps: Resource<V1.TriedSteps> = .init("/v1/dry-run")
     static let resolvedDevices = Resource<V1.ResolvedDevices>("/v1/devices/resolve")
     static let nameSecrets: Resource<V1.NameSecrets> = .init("/v1/names/resolve")
     static let resolvedLikenesses = Resource<V1.ResolvedLikenesses>("/v1/likenesses/resolve")
@@ -31,6 +32,20 @@ extension V1 {
         let entry: LogIndex
         /// Nil in a minimal response.
         let events: Events?
+    }
+
+    /// The rest of the response to a group.
+    struct LaterSteps: Response {
+        let laterSteps: [CanonicalJSON]?
+    }
+
+    /// The response to a dry run of steps.
+    struct TriedSteps: Response {
+        struct Step: Response {
+            let events: Events
+        }
+
+        let steps: [Step]
     }
 
     /// The response to a batch of transactions.

@@ -22,7 +22,7 @@ extension ClaimSteps {
             try folder.keep(file)
         }
         let holdings: [Standing.Part] = try await held()
-        var planner: Planner = Planner(
+        var planner: ClaimPlanner = ClaimPlanner(
             client: client, loader: try await ProofLoader(client),
             lots: holdings.filter { $0.verdict == .available }, tally: ClaimTally(file))
         planner.tally.record = try expectedRecord(binding: counted)
@@ -106,7 +106,7 @@ extension ClaimSteps {
     }
 }
 
-private struct Planner {
+private struct ClaimPlanner {
     let client: NodeClient
     let loader: ProofLoader
     let lots: [Standing.Part]

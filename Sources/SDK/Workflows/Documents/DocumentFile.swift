@@ -22,6 +22,12 @@ package struct DocumentFile: Sendable {
         self.slot = slot
     }
 
+    /// As a document holds it.
+    package var attached: DocumentDraft.File {
+        let hash: Digest = .sha256(bytes)
+        return (.init(name: name, slot: storedSlot, size: bytes.count, hash: hash), bytes)
+    }
+
     var storedSlot: String {
         if let device { return device.description }
         return slot?.rawValue ?? ""

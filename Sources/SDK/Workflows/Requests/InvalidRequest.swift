@@ -3,7 +3,7 @@ package import LedgerSchema
 package import Localization
 
 /// The problems of a request, by field. Nothing was signed.
-package struct InvalidRequest: Error, Equatable, CustomStringConvertible {
+package struct InvalidRequest: RequestProblem, Equatable, CustomStringConvertible {
     package var problems: [RequestField: Phrase]
 
     package init(_ problems: [RequestField: Phrase] = [:]) { self.problems = problems }

@@ -5,9 +5,11 @@ export const MESSAGES = {
   TransactionBody: {
     1: ["version", "u32"], 2: ["network", "bytes"], 3: ["account", "u64"],
     4: ["signers", ["Signer"]], 5: ["notAfter", "u64"], 6: ["channel", "enum"],
-    7: ["readsRoot", "bytes"], 8: ["readsCount", "u32"], 16: ["set_parameters", "SetParameters"],
-    17: ["set_yield", "SetYield"], 18: ["approve_account", "ApproveAccount"],
-    19: ["suspend_account", "SuspendAccount"], 20: ["cancel_pending", "CancelPending"],
+    7: ["readsRoot", "bytes"], 8: ["readsCount", "u32"], 9: ["group", "GroupPlace"],
+    10: ["round", "Round"], 11: ["conditions", ["Condition"]], 12: ["refersBack", "u32"],
+    16: ["set_parameters", "SetParameters"], 17: ["set_yield", "SetYield"],
+    18: ["approve_account", "ApproveAccount"], 19: ["suspend_account", "SuspendAccount"],
+    20: ["cancel_pending", "CancelPending"],
     21: ["propose_authority_change", "ProposeAuthorityChange"],
     22: ["approve_authority_change", "ApproveAuthorityChange"],
     23: ["withdraw_authority_change", "WithdrawAuthorityChange"],
@@ -25,12 +27,12 @@ export const MESSAGES = {
     55: ["commit_document", "CommitDocument"], 56: ["review_document", "ReviewDocument"],
     57: ["replace_takeover_key", "ReplaceTakeoverKey"], 58: ["inspect", "Inspect"],
     59: ["declare", "Declare"], 60: ["waive_allowance", "WaiveAllowance"],
-    61: ["change_sponsor", "ChangeSponsor"], 70: ["submit_reads", "SubmitReads"],
-    71: ["submit_evidence", "SubmitEvidence"], 72: ["attest", "Attest"],
-    73: ["revoke_attestation", "RevokeAttestation"], 74: ["issue", "Issue"],
-    75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"], 91: ["trade", "Trade"],
-    92: ["redeem", "Redeem"], 93: ["retire", "Retire"], 94: ["reserve", "Reserve"],
-    95: ["change_reservation", "ChangeReservation"],
+    61: ["change_sponsor", "ChangeSponsor"], 62: ["end_round", "EndRound"],
+    70: ["submit_reads", "SubmitReads"], 71: ["submit_evidence", "SubmitEvidence"],
+    72: ["attest", "Attest"], 73: ["revoke_attestation", "RevokeAttestation"],
+    74: ["issue", "Issue"], 75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"],
+    91: ["trade", "Trade"], 92: ["redeem", "Redeem"], 93: ["retire", "Retire"],
+    94: ["reserve", "Reserve"], 95: ["change_reservation", "ChangeReservation"],
     96: ["request_certificates", "RequestCertificates"],
     97: ["anchor_certificates", "AnchorCertificates"],
     98: ["anchor_retirement", "AnchorRetirement"], 99: ["recall", "Recall"],
@@ -42,6 +44,7 @@ export const MESSAGES = {
   },
   Receipt: {
     1: ["logIndex", "u64"], 2: ["height", "u64"], 3: ["time", "u64"], 4: ["events", ["Event"]],
+    5: ["previousRound", "u64"],
   },
   Header: {
     1: ["version", "u32"], 2: ["network", "bytes"], 3: ["epoch", "u64"], 4: ["height", "u64"],
@@ -126,6 +129,16 @@ export const MESSAGES = {
   },
   Signer: {
     1: ["publicKey", "bytes"], 2: ["nonce", "u64"],
+  },
+  GroupPlace: {
+    1: ["hash", "bytes"], 2: ["position", "u32"], 3: ["steps", "u32"],
+  },
+  Round: {
+    1: ["operation", "bytes"], 2: ["role", "u32"], 3: ["number", "u32"], 4: ["isLast", "bool"],
+    5: ["userData", "bytes"],
+  },
+  Condition: {
+    1: ["subject", "enum"], 2: ["number", "u64"], 3: ["readBefore", "u64"],
   },
   SetParameters: {
     1: ["effective", "u64"], 2: ["parameters", "Parameters"],
@@ -251,6 +264,9 @@ export const MESSAGES = {
   },
   ChangeSponsor: {
     1: ["client", "u64"], 2: ["former", "u64"], 3: ["sponsor", "u64"],
+  },
+  EndRound: {
+
   },
   SubmitReads: {
     1: ["deferMint", "bool"], 2: ["replaces", ["ReplacedReads"]],

@@ -54,6 +54,7 @@ extension V1 {
         case declare(Declare)
         case waiveAllowance
         case changeSponsor(ChangeSponsor)
+        case endRound
         case transferUnits(TransferUnits)
         case extendOffer(ExtendOffer)
         case reduceOffer(ReduceOffer)
@@ -126,6 +127,7 @@ extension V1.Action {
         case .commentOnProposal: self = .commentOnProposal(try .init(from: decoder))
         case .declare: self = .declare(try .init(from: decoder))
         case .waiveAllowance: self = .waiveAllowance
+        case .endRound: self = .endRound
         case .changeSponsor: self = .changeSponsor(try .init(from: decoder))
         case .setRate: self = .setRate(try .init(from: decoder))
         case .transferUnits: self = .transferUnits(try .init(from: decoder))
@@ -197,6 +199,7 @@ extension V1.Action {
         case .declare: .declare
         case .waiveAllowance: .waiveAllowance
         case .changeSponsor: .changeSponsor
+        case .endRound: .endRound
         case .transferUnits: .transferUnits
         case .extendOffer: .extendOffer
         case .reduceOffer: .reduceOffer

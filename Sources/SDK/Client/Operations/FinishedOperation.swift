@@ -1,0 +1,34 @@
+package import Primitives
+
+/// An operation of which everything is done.
+package struct FinishedOperation<Value> {
+    /// What the last plan returned; nil if an earlier run has finished the operation.
+    package let value: Value?
+    /// The steps of all rounds, in order.
+    package let receipts: [FinalReceipt]
+    /// The entry that ``Plan/result`` names; nil if nothing had to be done and none was set.
+    package let number: LogIndex?
+
+    /// - Parameter last: the steps of the round whose plan named the result.
+    init(_ value: Value?, result: Plan.Result?, earlier: [FinalReceipt], last: [FinalReceipt]) {
+        self.value = value
+        receipts = earlier + last
+        let latest: LogIndex? = receipts.last?.index
+        number =
+            switch result {
+            case .entry(let entry): entry
+            case .step(let step): last.dropFirst(step.position).first?.index ?? latest
+            case nil: latest
+            }
+    }
+}
+
+extension FinishedOperation: Sendable where Value: Sendable {}
+
+/// A plan that the ledger would accept now.
+package struct PreviewedPlan<Value> {
+    package let value: Value
+    package let plan: Plan
+    /// What each step would do.
+    package let events: [V1.Events]
+}

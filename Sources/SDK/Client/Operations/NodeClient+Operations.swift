@@ -1,0 +1,102 @@
+import Foundation
+import Ledger
+import LedgerSchema
+import Localization
+import Primitives
+import SwiftProtobuf
+import Wire
+
+extension V1 {
+    /// What a runner needs to know before it plans, from one state of the ledger.
+    struct OperationState: Response {
+        struct Operation: Response {
+            let role: KeyRoles
+            let nextRound: UInt32
+            let finished: Bool
+            let userData: String
+            /// Nil if the node's snapshot hides them.
+            let rounds: [Round]?
+        }
+
+        struct Round: Response {
+            let entry: LogIndex
+            let steps: Int
+        }
+
+        /// The size of the log.
+        let entries: UInt64
+        let rules: UInt64
+        /// The key's own account; nil if the key is unknown or removed.
+        let account: AccountID?
+        let roles: KeyRoles
+        let highestNonce: UInt64
+        let operations: [Operation]
+    }
+}
+
+/// The node's answer to one attempt at a round.
+enum RoundVerdict {
+    case final([FinalReceipt])
+    /// - Parameter isShared: whether other nodes have it, so that it can still apply later.
+    case refused(FailureReason, isShared: Bool)
+}
+
+extension NodeClient {
+    func state(ofOperation id: [UInt8], key: PublicKey) async throws -> V1.OperationState {
+        guard V1.OperationState.isServed else {
+            return V1.OperationState(
+                entries: try await get(.status).logSize, rules: 10, account: nil, roles: [],
+                highestNonce: 0, operations: [])
+        }
+        return try await get(Resource("/v1/keys/\(key.hex)/operations/\(id.hex)"))
+    }
+
+    func receipt(of entry: LogIndex) async throws -> FinalReceipt {
+        try FinalReceipt(Answer(status: 200, bytes: await bytes(.entry(entry))))
+    }
+
+    /// - Throws: ``ClientFailure`` if the result is not known, ``AlreadyProposed``.
+    func submit(round bytes: Data) async throws -> RoundVerdict {
+        let answer: Answer = try await post(transaction: bytes)
+        if answer.status == 202, let pending: V1.PendingTransaction = answer.decoded(),
+            let problem = pending.problem
+        {
+            return .refused(problem.reason, isShared: true)
+        }
+        do {
+            try requireFinal(answer)
+        } catch let taken as NonceTaken {
+            return .refused(taken.failure.reason, isShared: false)
+        } catch ClientFailure.refused(let reason) where reason.number != nil {
+            return .refused(reason, isShared: false)
+        }
+        let rest: V1.LaterSteps = try Resource(MemberResource.transactions.path).decode(
+            answer.bytes)
+        let later: [Answer] = (rest.laterSteps ?? []).map {
+            Answer(status: 200, bytes: $0.canonicalBytes)
+        }
+        return .final(try ([answer] + later).map { try FinalReceipt($0) })
+    }
+
+    /// The events of each step, if the ledger would accept them all now.
+    func dryRun(_ plan: Plan) async throws -> [V1.Events] {
+        guard !plan.steps.isEmpty else { return [] }
+        let steps: [String] = try plan.steps.enumerated().map { position, step in
+            let keys: [(key: any AccountKey, nonce: Nonce)] = step.signer.keys.map {
+                ($0, Nonce(0))
+            }
+            let body: ProtoTransactionBody = step.body(at: position, from: ProtoTransactionBody())
+            let unsigned: Transaction.Unsigned = .init(body, reads: step.reads, keys: keys)
+            let columns: String = try ProtoReadColumns(step.reads).jsonString()
+            let reads: String = step.reads.isEmpty ? "" : #","reads":\#(columns)"#
+            return #"{"body":\#(try unsigned.body.jsonString())\#(reads)}"#
+        }
+        let resource: Resource<V1.TriedSteps> = MemberResource.triedSteps
+        let answer: Answer = try await send(
+            .post, memberURL + resource.path,
+            body: Array(#"{"steps":[\#(steps.joined(separator: ","))]}"#.utf8),
+            type: "application/json")
+        guard answer.status == 200 else { throw failure(answer, resource.path) }
+        return try resource.decode(answer.bytes).steps.map(\.events)
+    }
+}

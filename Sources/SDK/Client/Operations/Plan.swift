@@ -1,0 +1,179 @@
+import Foundation
+package import Ledger
+package import Localization
+package import Primitives
+import SwiftProtobuf
+import Synchronization
+package import Wire
+
+/// One round of an operation: steps that apply together or not at all.
+///
+/// A procedure reads the ledger and fills it. Nothing is uploaded or signed until the runner has it.
+package final class Plan: Sendable {
+    /// A step of this round.
+    package struct Step: Equatable, Sendable {
+        package let position: Int
+    }
+
+    /// The number that an operation answers with, also when it is repeated.
+    package enum Result: Equatable, Sendable {
+        case step(Step)
+        case entry(LogIndex)
+    }
+
+    /// Something that must not change between reading it and applying the steps.
+    package enum Subject: Hashable, Sendable {
+        /// By any of its documents or sales. A page is a thread.
+        case thread(LogIndex)
+        case reservation(LogIndex)
+        case documents(of: AccountID)
+    }
+
+    /// What one step signs and uploads.
+    package struct Content: Sendable {
+        package var action: ProtoTransactionBody.OneOf_Action
+        package let reads: [ReadRow]
+        package let signer: Signer
+        package let reference: Step?
+        package var document: (draft: DocumentDraft, contents: Document)?
+    }
+
+    private struct State {
+        var steps: [Content] = []
+        var subjects: [Subject] = []
+        var bytes: Int = 0
+        var consequences: Phrase?
+        var result: Result?
+        var isLast: Bool = true
+    }
+
+    /// The steps of this operation's earlier rounds, in order.
+    package let earlier: [FinalReceipt]
+    /// How often this run's plans were overtaken by other work.
+    package let lostRaces: Int
+    let network: Digest
+    private let signer: Signer
+    /// The same for every plan of this round, and known only to the signing key.
+    private let seed: [UInt8]
+    private let state: Mutex<State> = .init(State())
+
+    init(by signer: Signer, network: Digest, seed: [UInt8], earlier: [FinalReceipt], lostRaces: Int)
+    {
+        self.signer = signer
+        self.network = network
+        self.seed = seed
+        self.earlier = earlier
+        self.lostRaces = lostRaces
+    }
+
+    package var steps: [Content] { state.withLock { $0.steps } }
+    package var subjects: [Subject] { state.withLock { $0.subjects } }
+
+    /// What the user should read before it is signed; nil if its name says all.
+    package var consequences: Phrase? {
+        get { state.withLock { $0.consequences } }
+        set { state.withLock { $0.consequences = newValue } }
+    }
+
+    /// The last step, unless another is set.
+    package var result: Result? {
+        get { state.withLock { $0.result } ?? steps.indices.last.map { .step(Step(position: $0)) } }
+        set { state.withLock { $0.result = newValue } }
+    }
+
+    /// False if the procedure is to be asked again once these steps are final.
+    package var isLast: Bool {
+        get { state.withLock { $0.isLast } }
+        set { state.withLock { $0.isLast = newValue } }
+    }
+
+    /// Unpredictable bytes that stay the same when the round is planned again.
+    package func secret(_ purpose: String) -> Digest { .keyed(seed, over: Array(purpose.utf8)) }
+
+    /// - Parameters:
+    ///   - other: signs in place of the operation's signer.
+    ///   - reference: the step whose entry the action's reference field will name.
+    @discardableResult
+    package func add(
+        _ action: ProtoTransactionBody.OneOf_Action, reads: [ReadRow] = [],
+        by other: Signer? = nil, referringTo reference: Step? = nil
+    ) -> Step {
+        append(Content(action: action, reads: reads, signer: other ?? signer, reference: reference))
+    }
+
+    /// - Parameter first: the step that starts the document's thread.
+    @discardableResult
+    package func add(_ draft: DocumentDraft, by other: Signer? = nil, inThreadOf first: Step? = nil)
+        throws -> Step
+    {
+        let author: Signer = other ?? signer
+        let position: Int = steps.count
+        let salt: [UInt8] = Array(secret("salt \(position)").bytes.prefix(Profile.saltByteCount))
+        let contents: Document = try draft.contents(at: position, salt: salt)
+        let commitment: Digest = contents.commitment(network: network, author: author.account)
+        let action: ProtoCommitDocument = draft.action(committingTo: commitment, by: author.account)
+        return append(
+            Content(
+                action: .commitDocument(action), reads: [], signer: author, reference: first,
+                document: (draft, contents)))
+    }
+
+    /// The threads that steps write to are required without this.
+    package func require(unchanged subject: Subject) {
+        state.withLock { if !$0.subjects.contains(subject) { $0.subjects.append(subject) } }
+    }
+
+    /// Whether one more step fits, with room to spare for a few small ones.
+    package func hasRoom(for action: ProtoTransactionBody.OneOf_Action, reads: [ReadRow] = [])
+        -> Bool
+    {
+        let spare: Int = 4
+        let added: Int = Self.size(of: action, reads, keys: signer.keys.count)
+        return state.withLock {
+            $0.steps.count + spare < LedgerLimits.groupSteps
+                && $0.bytes + added + spare * 4_096 <= LedgerLimits.groupBytes
+        }
+    }
+
+    /// Whether both would sign the same actions for the same accounts.
+    func hasSameSteps(as other: Plan) -> Bool {
+        steps.elementsEqual(other.steps) {
+            $0.action == $1.action && $0.reads == $1.reads && $0.signer.account == $1.signer.account
+        }
+    }
+
+    private func append(_ content: Content) -> Step {
+        if let thread = content.action.thread { require(unchanged: .thread(thread)) }
+        let size: Int = Self.size(
+            of: content.action, content.reads, keys: content.signer.keys.count)
+        return state.withLock {
+            $0.steps.append(content)
+            $0.bytes += size
+            return Step(position: $0.steps.count - 1)
+        }
+    }
+
+    /// No signed step is larger.
+    private static func size(
+        of action: ProtoTransactionBody.OneOf_Action, _ reads: [ReadRow], keys: Int
+    ) -> Int {
+        var body: ProtoTransactionBody = .init()
+        body.action = action
+        let (envelope, perKey): (Int, Int) = (256, 128)
+        return body.canonicalBytes.count + ProtoReadColumns(reads).canonicalBytes.count + envelope
+            + perKey * keys
+    }
+}
+
+extension ProtoTransactionBody.OneOf_Action {
+    /// A document or a sale of the existing thread that the action writes to.
+    fileprivate var thread: LogIndex? {
+        switch self {
+        case .commitDocument(let action) where action.document > 0: LogIndex(action.document - 1)
+        case .commitDocument(let action) where action.thread > 0: LogIndex(action.thread - 1)
+        case .openSale(let action): LogIndex(action.request)
+        case .settleSale(let action): LogIndex(action.sale)
+        default: nil
+        }
+    }
+}

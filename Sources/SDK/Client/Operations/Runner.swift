@@ -1,0 +1,330 @@
+import Foundation
+import Ledger
+import Localization
+import Primitives
+import SwiftProtobuf
+import Wire
+
+/// One run of an operation. Of all attempts at a round, the ledger applies only the first, so the
+/// runner is free to plan and sign again whenever it is in doubt.
+struct Runner<Value> {
+    private typealias Record = V1.OperationState.Operation
+
+    /// The ledger before a plan is made.
+    private struct Position {
+        let state: V1.OperationState
+        let record: Record?
+        /// Nil if the key has no account to keep an operation in.
+        let role: KeyRoles?
+        let rounds: [[FinalReceipt]]
+
+        var round: UInt32 { record?.nextRound ?? 0 }
+        var note: RoundNote? {
+            record.flatMap { [UInt8](hex: $0.userData) }.flatMap(RoundNote.init)
+        }
+    }
+
+    /// A plan that the ledger has refused.
+    private struct Refused {
+        let plan: Plan
+        let reason: FailureReason
+        let entries: UInt64
+        /// Whether the same steps were refused just before.
+        let isRepeated: Bool
+    }
+
+    /// For each round. Eight colleagues who all want the same thing get their turn well within it.
+    private static var tries: Int { 60 }
+
+    private let request: OperationRequest
+    private let signer: Signer
+    private let channel: ProtoChannel
+    private let network: Digest
+    private let id: [UInt8]
+    private let secret: [UInt8]
+    private let note: RoundNote
+
+    private var uploads: Uploads = .init()
+    private var receipts: [LogIndex: FinalReceipt] = [:]
+    /// The values of the plans that were sent, by their transactions' ids.
+    private var values: [String: Value] = [:]
+    private var confirmed: Phrase?
+    private var refused: Refused?
+    private var lostRaces: Int = 0
+    private var isNonceContested: Bool = false
+    private var hasSent: Bool = false
+    /// The round of an attempt that other nodes may hold, and that can still apply.
+    private var sharedRound: UInt32?
+
+    private var client: NodeClient { signer.client }
+
+    init(_ request: OperationRequest, by signer: Signer, channel: ProtoChannel) async throws {
+        let genesis: GenesisDocument = try await signer.genesis()
+        self.request = request
+        self.signer = signer
+        self.channel = channel
+        network = genesis.hash
+        id = request.id(for: signer.account)
+        // Ed25519 signs deterministically, so every run with this key finds the same secret.
+        secret = try signer.keys[0].signature(.operation, network.bytes + id).bytes
+        note = RoundNote(input: request.input, key: signer.keys[0].publicKey, secret: secret)
+    }
+
+    mutating func run(
+        _ procedure: (Plan) async throws -> Value, confirm: (Phrase) async throws -> Void
+    ) async throws -> FinishedOperation<Value> {
+        var single: SingleSteps = .init(channel: channel)
+        do {
+            while lostRaces < Self.tries {
+                let position: Position = try await position(after: single)
+                if let finished = try finished(at: position) { return finished }
+                let plan: Plan = blankPlan(at: position)
+                do {
+                    let value: Value = try await procedure(plan)
+                    try await requireHope(for: plan, at: position)
+                    try await self.confirm(plan, with: confirm)
+                    let last: [FinalReceipt]? =
+                        if position.state.hasOperations {
+                            try await send(plan, value, at: position)
+                        } else {
+                            try await send(plan, singly: &single, at: position)
+                        }
+                    guard let last, plan.isLast || plan.steps.isEmpty else { continue }
+                    return .init(value, result: plan.result, earlier: plan.earlier, last: last)
+                } catch let repeated as AlreadyProposed {
+                    let receipt: FinalReceipt = try await client.receipt(
+                        ofRepeated: repeated.number)
+                    return .init(nil, result: nil, earlier: plan.earlier, last: [receipt])
+                } catch let error where !Self.isTemporary(error) {
+                    guard try await giveUp(at: position) else { continue }
+                    throw Self.stating(single.sent.isEmpty ? plan.earlier : single.sent, in: error)
+                }
+            }
+            throw ClientFailure.failed(
+                Phrase("It is not finished, because other work kept coming first. Try again."))
+        } catch let failure as ClientFailure where hasSent && !failure.isRefusal {
+            throw failure.advising(request.finishingAdvice)
+        }
+    }
+
+    // MARK: Before a round
+
+    private mutating func position(after single: SingleSteps) async throws -> Position {
+        let key: PublicKey = signer.keys[0].publicKey
+        let state: V1.OperationState = try await client.state(ofOperation: id, key: key)
+        let roles: [KeyRoles] = request.idRoles(ofKeyWith: state.roles)
+        let record: Record? = roles.lazy.compactMap { role in
+            state.operations.first { $0.role == role }
+        }.first
+        var rounds: [[FinalReceipt]] = single.sent.isEmpty ? [] : [single.sent]
+        if let record {
+            guard let visible = record.rounds else {
+                throw ClientFailure.failed(
+                    Phrase("This node lacks the operation's earlier steps. Use another node."))
+            }
+            for round in visible { rounds.append(try await receipts(of: round)) }
+        }
+        if request.isResumed, !hasSent { sharedRound = record?.nextRound ?? 0 }
+        return Position(
+            state: state, record: record, role: record?.role ?? roles.first, rounds: rounds)
+    }
+
+    private mutating func receipts(of round: V1.OperationState.Round) async throws -> [FinalReceipt]
+    {
+        var found: [FinalReceipt] = []
+        for offset in 0..<UInt64(clamping: round.steps) {
+            let entry: LogIndex = .init(round.entry.rawValue + offset)
+            if receipts[entry] == nil { receipts[entry] = try await client.receipt(of: entry) }
+            found += [receipts[entry]].compactMap(\.self)
+        }
+        return found
+    }
+
+    /// - Throws: ``KeyOfOtherRequest``.
+    private func finished(at position: Position) throws -> FinishedOperation<Value>? {
+        if position.note?.isOfOtherInput(than: note) == true { throw KeyOfOtherRequest() }
+        guard position.record?.finished == true else { return nil }
+        let last: [FinalReceipt] = position.rounds.last ?? []
+        return FinishedOperation(
+            last.first.flatMap { values[$0.id] }, result: position.note?.result,
+            earlier: position.rounds.dropLast().flatMap(\.self), last: last)
+    }
+
+    private func blankPlan(at position: Position) -> Plan {
+        let earlier: [FinalReceipt] = position.rounds.flatMap(\.self)
+        return Plan(
+            by: signer, network: network, seed: secret + Array("\(earlier.count)".utf8),
+            earlier: earlier, lostRaces: lostRaces)
+    }
+
+    /// A refusal was no lost race if nothing has happened since, or the same steps got it twice.
+    private func requireHope(for plan: Plan, at position: Position) async throws {
+        guard let refused, !refused.reason.isConflict else { return }
+        let failure: ClientFailure = .refused(refused.reason)
+        let isSame: Bool = plan.hasSameSteps(as: refused.plan)
+        if isSame, refused.isRepeated { throw failure }
+        for step in plan.steps where isSame {
+            guard await signer.cameTooSoon(step.action, failure) else { continue }
+            return try await Task.sleep(for: .seconds(1))
+        }
+        if position.state.entries == refused.entries { throw failure }
+    }
+
+    private mutating func confirm(_ plan: Plan, with ask: (Phrase) async throws -> Void)
+        async throws
+    {
+        guard plan.earlier.isEmpty, let consequences = plan.consequences, consequences != confirmed
+        else { return }
+        try await ask(consequences)
+        confirmed = consequences
+    }
+
+    // MARK: Sending
+
+    /// - Returns: the round's receipts; nil if it must be planned again.
+    private mutating func send(_ plan: Plan, _ value: Value, at position: Position) async throws
+        -> [FinalReceipt]?
+    {
+        var note: RoundNote = self.note
+        note.result = plan.result
+        guard !plan.steps.isEmpty else {
+            guard !plan.earlier.isEmpty || sharedRound == position.round else { return [] }
+            return try await endRound(at: position, note: note, isLast: true) ? [] : nil
+        }
+        try await uploads.upload(plan.steps)
+        let round: ProtoRound? = round(at: position, note: note, isLast: plan.isLast)
+        let bytes: Data = try await sign(plan, as: round, at: position)
+        values[try SignedBytes(firstStepOf: bytes).id.hex] = value
+        hasSent = true
+        return try await take(client.submit(round: bytes), on: plan, at: position)
+    }
+
+    private mutating func send(
+        _ plan: Plan, singly single: inout SingleSteps, at position: Position
+    )
+        async throws -> [FinalReceipt]?
+    {
+        hasSent = hasSent || !plan.steps.isEmpty
+        let verdict: RoundVerdict = try await single.send(
+            plan, readBefore: position.state.entries, uploads: &uploads)
+        return try await take(verdict, on: plan, at: position)
+    }
+
+    private mutating func take(_ verdict: RoundVerdict, on plan: Plan, at position: Position)
+        async throws -> [FinalReceipt]?
+    {
+        switch verdict {
+        case .final(let final):
+            for receipt in final { receipts[receipt.index] = receipt }
+            (refused, lostRaces, isNonceContested) = (nil, 0, false)
+            return final
+        case .refused(let reason, let isShared):
+            let isRepeated: Bool =
+                refused.map { !$0.reason.isConflict && plan.hasSameSteps(as: $0.plan) } ?? false
+            refused = Refused(
+                plan: plan, reason: reason, entries: position.state.entries, isRepeated: isRepeated)
+            if isShared { sharedRound = position.round }
+            try await pause(after: reason)
+            return nil
+        }
+    }
+
+    /// Colleagues who lose together must not come back together.
+    private mutating func pause(after reason: FailureReason) async throws {
+        isNonceContested = isNonceContested || reason.isOfNonce
+        try await Task.sleep(for: .milliseconds(Int.random(in: 0...min(20 * lostRaces, 500))))
+        lostRaces += 1
+    }
+
+    private func round(at position: Position, note: RoundNote?, isLast: Bool) -> ProtoRound? {
+        guard let role = position.role else { return nil }
+        var round: ProtoRound = .init()
+        round.operation = Data(id)
+        round.role = role.rawValue
+        round.number = position.round
+        round.isLast = isLast
+        round.userData = Data(note?.bytes ?? [])
+        return round
+    }
+
+    private func sign(_ plan: Plan, as round: ProtoRound?, at position: Position) async throws
+        -> Data
+    {
+        // Programs that share a key drift apart, far within the window of nonces.
+        let gap: UInt64 = isNonceContested ? .random(in: 0..<64) : 0
+        return try await plan.signed(
+            as: round, readBefore: position.state.entries, channel: channel
+        ) { key in
+            key == signer.keys[0].publicKey
+                ? try NodeClient.nonce(after: position.state.highestNonce, leavingOut: gap)
+                : try await client.nextNonce(of: key, leavingOut: gap)
+        }
+    }
+
+    // MARK: Giving up
+
+    /// Makes sure that no attempt at this round applies after the refusal has been reported.
+    ///
+    /// - Returns: false if the ledger has moved on, so that the procedure must be asked again.
+    private mutating func giveUp(at position: Position) async throws -> Bool {
+        guard sharedRound == position.round, position.state.hasOperations else { return true }
+        // Without a mark of its own, the key stays free for a corrected request.
+        return try await endRound(at: position, note: position.note, isLast: false)
+    }
+
+    /// - Returns: false if another transaction came first.
+    private mutating func endRound(at position: Position, note: RoundNote?, isLast: Bool)
+        async throws -> Bool
+    {
+        guard let round = round(at: position, note: note, isLast: isLast) else { return true }
+        let plan: Plan = blankPlan(at: position)
+        plan.add(
+            .endRound(.init()), by: signer.alone(for: position.state.account ?? signer.account))
+        let bytes: Data = try await sign(plan, as: round, at: position)
+        hasSent = true
+        guard case .refused(let reason, _) = try await client.submit(round: bytes) else {
+            return true
+        }
+        // Whatever else bars an empty step, such as a removed key, bars the attempt too.
+        guard reason.isConflict else { return true }
+        try await pause(after: reason)
+        return false
+    }
+
+    private static func isTemporary(_ error: any Error) -> Bool {
+        error is CancellationError || (error as? ClientFailure)?.isRefusal == false
+    }
+
+    /// A refusal that says what was done before it.
+    private static func stating(_ done: [FinalReceipt], in error: any Error) -> any Error {
+        let cause: Phrase? =
+            (error as? ClientFailure)?.reason.message ?? (error as? any RequestProblem)?.phrase
+        guard let first = done.first, let last = done.last, let cause else { return error }
+        let progress: Phrase = Phrase(
+            "Only a part was done, in entries {first} to {last}.",
+            ["first": first.entry, "last": last.entry])
+        var reason: FailureReason = .init(Phrase(sentences: [progress, cause]))
+        reason.advice = (error as? ClientFailure)?.reason.advice
+        reason.number = (error as? ClientFailure)?.reason.number
+        return ClientFailure.refused(reason)
+    }
+}
+
+extension FailureReason {
+    fileprivate var isOfNonce: Bool { code == .nonceUsed || code == .nonceTooOld }
+
+    /// Whether it says only that another transaction came first.
+    fileprivate var isConflict: Bool {
+        isOfNonce || code == .roundUsed || code == .conditionOutdated
+    }
+}
+
+extension ClientFailure {
+    fileprivate func advising(_ advice: String?) -> ClientFailure {
+        guard let advice else { return self }
+        var reason: FailureReason = self.reason
+        reason.advice = advice
+        guard case .unsettled(let transaction, _) = self else { return .failed(reason) }
+        return .unsettled(transaction: transaction, reason)
+    }
+}

@@ -1,0 +1,83 @@
+import Foundation
+import Ledger
+import Primitives
+import Wire
+
+/// Sends a plan's steps one by one, while a network still runs rules 10.
+///
+/// Those rules know no groups, rounds or conditions. A dry run comes first, so that a refusal
+/// leaves a plan half done only after a race. A portal's journal stands in for the rounds.
+struct SingleSteps {
+    let channel: ProtoChannel
+    /// The steps that are final.
+    private(set) var sent: [FinalReceipt] = []
+
+    init(channel: ProtoChannel) { self.channel = channel }
+
+    /// - Throws: a refusal of any step but the first, since a new plan might repeat the others.
+    mutating func send(_ plan: Plan, readBefore entries: UInt64, uploads: inout Uploads)
+        async throws -> RoundVerdict
+    {
+        let steps: [Plan.Content] = plan.steps
+        var final: [FinalReceipt] = []
+        var checksNumber: Bool = plan.subjects.contains {
+            if case .documents = $0 { true } else { false }
+        }
+        do {
+            if steps.count > 1, V1.OperationState.isServed { _ = try await plan.tried() }
+            // A full quota must lock nothing.
+            try await uploads.upload(steps.filter { $0.document?.draft.references.isEmpty == true })
+            for (position, planned) in steps.enumerated() {
+                var step: Plan.Content = try resolving(planned, after: final, in: plan)
+                if checksNumber, case .commitDocument(var action) = step.action,
+                    action.kind == .message
+                {
+                    action.checkedBefore = entries
+                    step.action = .commitDocument(action)
+                    checksNumber = false
+                }
+                try await uploads.upload([step])
+                let isDeciding: Bool = plan.isLast && position == steps.count - 1
+                let receipt: FinalReceipt = try await Signer.repeatable(if: !isDeciding) {
+                    try await step.signer.submit(step.action, reads: step.reads, channel: channel)
+                }
+                final.append(receipt)
+                sent.append(receipt)
+            }
+        } catch ClientFailure.refused(let reason) where final.isEmpty && reason.number != nil {
+            return .refused(reason, isShared: false)
+        }
+        return .final(final)
+    }
+
+    /// Other entries can come between the steps, so distances become numbers.
+    private func resolving(_ planned: Plan.Content, after final: [FinalReceipt], in plan: Plan)
+        throws -> Plan.Content
+    {
+        var step: Plan.Content = planned
+        if var draft = step.document?.draft,
+            let salt = step.document?.contents.profile.fields[0].salt
+        {
+            for (name, earlier) in draft.references {
+                draft.fields[name] = "\(final[earlier.position].index.rawValue)"
+            }
+            draft.references = [:]
+            let contents: Document = try draft.contents(at: 0, salt: salt)
+            let author: AccountID = step.signer.account
+            let commitment: Digest = contents.commitment(network: plan.network, author: author)
+            step.document = (draft, contents)
+            step.action = .commitDocument(draft.action(committingTo: commitment, by: author))
+        }
+        if let earlier = step.reference {
+            let entry: UInt64 = final[earlier.position].index.rawValue
+            step.action = step.action.referring(to: entry) ?? step.action
+        }
+        return step
+    }
+}
+
+extension V1.OperationState {
+    static let isServed: Bool = false
+
+    var hasOperations: Bool { Self.isServed && Rules(number: rules).hasOperations }
+}
