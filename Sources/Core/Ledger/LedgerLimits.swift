@@ -7,6 +7,10 @@ package enum LedgerLimits {
     package static let groupBytes: Int = 1_024 * 1_024
     package static let operationIDBytes: Int = 16
     package static let operationSeconds: UInt64 = 35 * 86_400
+    /// Signatures, readings, lots and written leaves after which a group takes no further step.
+    package static let groupWork: Int = 32_768
+    package static let conditions: Int = 1_024
+    package static let userDataBytes: Int = 32
     package static let blockBytes = 4 * 1_024 * 1_024
     package static let headerBytes = 1_024
     package static let signers = 64

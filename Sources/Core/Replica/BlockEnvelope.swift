@@ -8,17 +8,19 @@ package import Wire
 package struct BlockEnvelope: Sendable {
     package let header: ProtoHeader
     let headerBytes: Data
+    /// As they were submitted: the steps of a group are joined again.
     package let transactionBytes: [Data]
 
     /// - Throws: ``ReplicaError/malformedBlock``.
     package init(decoding bytes: Data) throws(ReplicaError) {
         guard bytes.count <= LedgerLimits.blockBytes, let block = BlockEnvelope.parts(of: bytes),
             let header = try? ProtoHeader(
-                canonical: block.header, limit: LedgerLimits.headerBytes)
+                canonical: block.header, limit: LedgerLimits.headerBytes),
+            let submissions = Transaction.submissions(ofEntries: block.transactions)
         else { throw .malformedBlock }
         self.header = header
         headerBytes = block.header
-        transactionBytes = block.transactions
+        transactionBytes = submissions
     }
 
     /// Nil unless the bytes are a canonical `Block`.

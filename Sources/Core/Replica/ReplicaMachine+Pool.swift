@@ -132,11 +132,12 @@ extension ReplicaMachine {
     /// passed on: perhaps no other living authority has them, and it may not be this one's turn.
     mutating func putBack(_ losers: [ExecutedBlock], _ final: any FinalChain) throws {
         var returned: [Transaction] = []
-        for applied in losers.flatMap(\.applied) where !pool.contains(applied.transaction.id) {
-            guard try final.place(ofTransaction: applied.transaction.id) == nil,
-                pool.insert(CheckedTransaction(executed: applied.transaction), isOwn: false)
+        for transaction in losers.flatMap(\.applied).compactMap(\.submitted) {
+            guard !pool.contains(transaction.id),
+                try final.place(ofTransaction: transaction.id) == nil,
+                pool.insert(CheckedTransaction(executed: transaction), isOwn: false)
             else { continue }
-            returned.append(applied.transaction)
+            returned.append(transaction)
         }
         if !returned.isEmpty, hasOthers { effects.append(.forward(returned)) }
     }

@@ -35,6 +35,8 @@ extension ReplicaMachine {
             do {
                 _ = try execution.apply(entry.transaction.transaction)
             } catch let refusal as Refusal {
+                // It may have lost only to one that was tried here, and that is not final.
+                if !execution.applied.isEmpty, isForGood(refusal, entry) { continue }
                 refuse(entry, refusal)
             }
         }
@@ -52,8 +54,7 @@ extension ReplicaMachine {
             // Even if this is the only authority now, a former one may still have a copy.
             if entry.isShared {
                 unshared.remember(outside: id)
-                outcome = .refusedForNow(
-                    refusal, until: Timestamp(entry.transaction.transaction.body.notAfter))
+                outcome = .refusedForNow(refusal, until: entry.transaction.transaction.notAfter)
             } else if !isFresh(since: entry.question) {
                 return askHowFar()
             }
@@ -63,12 +64,14 @@ extension ReplicaMachine {
     }
 
     /// Whether no later block can take it either: the times of blocks only grow, a nonce is used
-    /// once, and a key that was removed never comes back.
+    /// once, a key that was removed never comes back, and a change stays in the log. A round stays
+    /// used until its id expires.
     private func isForGood(_ refusal: Refusal, _ entry: Mempool.Entry) -> Bool {
-        switch refusal.code {
-        case .nonceUsed, .nonceTooOld, .keyRemoved: true
-        case .expired:
-            entry.transaction.transaction.body.notAfter < head.timeMilliseconds / 1_000
+        let notAfter: UInt64 = entry.transaction.transaction.notAfter.rawValue
+        return switch refusal.code {
+        case .nonceUsed, .nonceTooOld, .keyRemoved, .conditionOutdated: true
+        case .roundUsed: notAfter < refusal.limit ?? 0
+        case .expired: notAfter < head.timeMilliseconds / 1_000
         default: false
         }
     }

@@ -6,8 +6,8 @@ package enum FrameLimits {
     package static let blockOverhead = 64 * 1_024
     /// One piece of a snapshot.
     package static let snapshotPiece = 1_024 * 1_024
-    /// A transaction.
-    package static let transaction = 256 * 1_024
+    /// A transaction, or a group of them.
+    package static let transaction = 1_024 * 1_024
     /// Several blocks in one answer, framing included; the longest message there is.
     package static let blockRun = 16 * 1_024 * 1_024
     /// Any other message, and all of the votes' lane.

@@ -29,8 +29,9 @@ package struct ArchiveEntry: Sendable {
 
     /// Decoding checks the readings against their root.
     package init?(transaction: [UInt8], receipt: [UInt8], network: Digest) {
-        guard let decoded = try? Transaction(decoding: Data(transaction), network: network),
-            let result = try? ProtoReceipt(serializedBytes: receipt),
+        guard let result = try? ProtoReceipt(serializedBytes: receipt),
+            let decoded = try? Transaction(
+                entry: Data(transaction), at: LogIndex(result.logIndex), network: network),
             result.events.allSatisfy({ $0.event != nil })
         else { return nil }
         (self.transaction, self.receipt) = (decoded, result)

@@ -27,6 +27,11 @@ package struct KeyRoles: OptionSet, Hashable, Sendable {
         ].filter { contains($0.0) }.map(\.1)
     }
 
+    /// Each of the roles alone.
+    package var each: [KeyRoles] {
+        [.admin, .devices, .metering, .trading, .attesting].filter { contains($0) }
+    }
+
     /// Nil unless the bits are known and at least one is set.
     package init?(checking bits: UInt32) {
         guard bits != 0, bits & ~KeyRoles.all.rawValue == 0 else { return nil }
@@ -90,7 +95,9 @@ extension BlockExecution {
     }
 
     /// Marks every signer's nonce as used; the last step, so that new keys have a record by then.
-    mutating func spendNonces(of transaction: Transaction) throws {
+    ///
+    /// - Parameter isDryRun: whether only the keys are checked, since there are no nonces yet.
+    mutating func spendNonces(of transaction: Transaction, isDryRun: Bool = false) throws {
         for (index, signer) in transaction.signers.enumerated() {
             var field: String { "signers[\(index)]" }
             guard var key = try state.keyValue(signer.key) else {
@@ -100,6 +107,7 @@ extension BlockExecution {
             guard key.removedAt == 0 || key.removedAt == indexAfter else {
                 throw Refusal(.keyRemoved, "\(field).public_key", signer.key.hex)
             }
+            if isDryRun { continue }
             var window = ReplayWindow(highest: key.highestNonce, bitmap: key.window)
             do {
                 try window.use(signer.nonce)

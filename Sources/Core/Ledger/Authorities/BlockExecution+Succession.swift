@@ -14,6 +14,7 @@ extension BlockExecution {
     ///   - losesQueue: a bug for tests: what waits behind a change is lost with it.
     /// - Throws: what the state's reader throws.
     package mutating func end(parentTime: Timestamp, losesQueue: Bool = false) throws {
+        try noteUnrecordedChanges()
         try expireProposals()
         let open = try state.openAuthorityChanges()
         guard !open.isEmpty else { return }

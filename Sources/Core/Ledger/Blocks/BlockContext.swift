@@ -27,7 +27,10 @@ package struct BlockContext: Sendable {
 
 /// What became of one transaction of a block. Immutable, and a class as ``Transaction`` is.
 package final class AppliedTransaction: Sendable {
+    /// The entry alone, with its reference resolved.
     package let transaction: Transaction
+    /// What was submitted. A group is at its first step, and its later steps have nil.
+    package let submitted: Transaction?
     package let index: LogIndex
     package let receipt: ProtoReceipt
     /// The receipt's canonical bytes, which are hashed.
@@ -42,11 +45,12 @@ package final class AppliedTransaction: Sendable {
     package let withdrawals: [Withdrawal]
 
     init(
-        transaction: Transaction, index: LogIndex, receipt: ProtoReceipt, receiptBytes: [UInt8],
-        logEntry: [UInt8], placements: [Placement], windows: [ReadWindow],
+        transaction: Transaction, submitted: Transaction?, index: LogIndex, receipt: ProtoReceipt,
+        receiptBytes: [UInt8], logEntry: [UInt8], placements: [Placement], windows: [ReadWindow],
         withdrawals: [Withdrawal]
     ) {
         self.transaction = transaction
+        self.submitted = submitted
         self.index = index
         self.receipt = receipt
         self.receiptBytes = receiptBytes

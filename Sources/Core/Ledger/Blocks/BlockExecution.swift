@@ -2,7 +2,7 @@ import Foundation
 package import Primitives
 package import Wire
 
-/// Applies ordered transactions to a state: the rules, L1 to L82.
+/// Applies ordered transactions to a state: the rules, L1 to L85.
 ///
 /// The machine knows no clock, disk or thread. A transaction is applied whole, with a receipt, or
 /// refused whole, with a reason and no trace (L9).
@@ -37,6 +37,9 @@ package struct BlockExecution {
     var hasRestrictions: Bool?
     /// Ceilings that were computed in this block.
     var ceilings = CeilingCache()
+    /// No expired operation is left before this key; nil if none is left at all. Without it each
+    /// search would pass again over those that the block has deleted.
+    var expirySearchStart: StateKey? = StateKey(.operationExpiry)
 
     package init(context: BlockContext, over base: any StateReader) {
         self.init(context: context, continuing: StateOverlay(over: base))
@@ -54,24 +57,42 @@ package struct BlockExecution {
 
     /// Applies a transaction whose signatures were checked.
     ///
+    /// - Returns: its entry. Of a group that is the first step, and ``applied`` has them all.
     /// - Throws: ``Refusal`` when the rules say no, and then nothing has changed; whatever the
     ///   state's reader throws when it fails.
     package mutating func apply(_ transaction: Transaction) throws -> AppliedTransaction {
         let mark = state.mark
-        begin(transaction)
+        let first: Int = applied.count
         do {
-            try checkLifetime(of: transaction)
-            try perform(transaction)
-            try spendNonces(of: transaction)
+            let lots: Int =
+                try transaction.usesOperations
+                ? applyOperation(transaction) : applyPlain(transaction)
+            work.add(transaction, lots: lots)
         } catch {
             state.rollBack(to: mark)
+            applied.removeSubrange(first...)
+            forgetLookups()
             throw error
         }
-        let result = sealed(transaction)
-        applied.append(result)
-        work.add(transaction, lots: lotsTouched)
         state.forgetJournal()
-        return result
+        return applied[first]
+    }
+
+    /// - Returns: the lots that it touched.
+    private mutating func applyPlain(_ transaction: Transaction) throws -> Int {
+        begin(transaction)
+        try checkLifetime(of: transaction)
+        try perform(transaction)
+        try spendNonces(of: transaction)
+        applied.append(sealed(transaction, submitted: transaction))
+        return lotsTouched
+    }
+
+    /// Must follow a rollback, since these may describe a state that is undone.
+    mutating func forgetLookups() {
+        hasSuspendedDevices = nil
+        hasDebts = nil
+        hasRestrictions = nil
     }
 
     /// Lots that the transaction at hand consumed or created.
@@ -79,7 +100,7 @@ package struct BlockExecution {
         events.reduce(0) { $0 + $1.lotsMoved.consumed.count + $1.lotsMoved.created.count }
     }
 
-    private mutating func begin(_ transaction: Transaction) {
+    mutating func begin(_ transaction: Transaction) {
         self.transaction = transaction
         events.removeAll()
         placements.removeAll()
@@ -90,7 +111,7 @@ package struct BlockExecution {
         takeoverKeyBytes = nil
     }
 
-    private func checkLifetime(of transaction: Transaction) throws {
+    func checkLifetime(of transaction: Transaction) throws {
         let notAfter = transaction.body.notAfter
         guard notAfter >= context.time.rawValue else {
             throw Refusal(.expired, "not_after", "The block's time is \(context.time).")
@@ -106,7 +127,7 @@ package struct BlockExecution {
         throw rules.refusal(before: Rules.first(with: difference), field)
     }
 
-    private mutating func perform(_ transaction: Transaction) throws {
+    mutating func perform(_ transaction: Transaction) throws {
         let account = AccountID(transaction.body.account)
         let action = transaction.body.action
         if let name = action.map({ ActionName($0) }), !rules.allows(name) {
@@ -168,6 +189,7 @@ package struct BlockExecution {
         case .replaceTakeoverKey(let action): try replaceTakeoverKey(action, by: account)
         case .openSale(let action): try openSale(action, by: account)
         case .settleSale(let action): try settleSale(action, by: account)
+        case .endRound: try endRound(of: account)
         case .some(let action): try performVerified(action, by: account)
         case nil: throw Refusal(.actionMissing, "action")
         }
@@ -206,19 +228,22 @@ package struct BlockExecution {
         }
     }
 
-    private func sealed(_ transaction: Transaction) -> AppliedTransaction {
+    func sealed(
+        _ transaction: Transaction, submitted: Transaction?, previousRound: UInt64 = 0
+    ) -> AppliedTransaction {
         var receipt = ProtoReceipt()
         receipt.logIndex = nextIndex.rawValue
         receipt.height = context.height.rawValue
         receipt.time = context.time.rawValue
         receipt.events = events
+        receipt.previousRound = previousRound
         let receiptBytes = receipt.encoded
         var logEntry: [UInt8] = []
         logEntry.reserveCapacity(2 * Digest.byteCount)
         transaction.submissionHash.append(to: &logEntry)
         Digest.sha256(receiptBytes).append(to: &logEntry)
         return AppliedTransaction(
-            transaction: transaction, index: nextIndex, receipt: receipt,
+            transaction: transaction, submitted: submitted, index: nextIndex, receipt: receipt,
             receiptBytes: receiptBytes, logEntry: logEntry, placements: placements,
             windows: windows, withdrawals: withdrawals)
     }
@@ -244,17 +269,10 @@ package struct BlockWork: Equatable, Sendable {
     /// Adds what a transaction cost, or what trying it did.
     package mutating func add(_ transaction: Transaction, lots: Int) {
         bytes += transaction.bytes.count + 8
-        signatures += BlockWork.signatures(of: transaction)
+        signatures += UInt64(transaction.signatureCount)
         self.lots += UInt64(lots)
-        reads += UInt64(transaction.reads.count)
+        reads += UInt64(transaction.readCount)
         transactions += 1
-    }
-
-    /// Signatures of signers, of meters and of consenting keys.
-    private static func signatures(of transaction: Transaction) -> UInt64 {
-        UInt64(
-            transaction.signers.count + transaction.meterSignatureCount
-                + (transaction.body.action?.consent?.signatures.count ?? 0))
     }
 
     /// Whether one more transaction may be tried. Lots and leaves are known only after execution,
@@ -265,8 +283,8 @@ package struct BlockWork: Equatable, Sendable {
         if transactions == 0 { return true }
         return bytes + transaction.bytes.count + 8
             <= LedgerLimits.blockBytes - LedgerLimits.headerBytes
-            && signatures + BlockWork.signatures(of: transaction) <= parameters.blockSignatures
-            && reads + UInt64(transaction.reads.count) <= parameters.blockReads
+            && signatures + UInt64(transaction.signatureCount) <= parameters.blockSignatures
+            && reads + UInt64(transaction.readCount) <= parameters.blockReads
             && lots < parameters.blockLots && UInt64(leaves) < parameters.blockLeaves
     }
 }

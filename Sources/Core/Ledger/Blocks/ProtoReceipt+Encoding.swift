@@ -19,6 +19,7 @@ extension ProtoReceipt {
             }
             writer.message(4) { $0.message(12) { moved.write(to: &$0) } }
         }
+        writer.number(5, previousRound)
         return writer.bytes
     }
 }

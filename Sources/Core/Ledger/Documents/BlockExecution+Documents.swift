@@ -26,6 +26,8 @@ extension BlockExecution {
         event.thread = value.thread == 0 ? number.rawValue : value.thread - 1
         event.withdrawn = value.withdrawn
         record(.documentCommitted(event))
+        noteChange(of: .thread, event.thread)
+        noteChange(of: .documents, value.author)
     }
 
     /// Whose turn a step was is left to its readers, since it moves nothing here (L78).

@@ -139,10 +139,7 @@ extension BlockExecution {
             proposer: AccountID(proposal.proposer), stage: stage, lapses: proposal.expires)
         defer {
             decision = nil
-            // These may describe a state that is undone.
-            hasSuspendedDevices = nil
-            hasDebts = nil
-            hasRestrictions = nil
+            forgetLookups()
         }
         try perform(proposal.body.action, by: Decision.actor)
     }

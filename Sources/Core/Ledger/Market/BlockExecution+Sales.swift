@@ -53,7 +53,7 @@ extension BlockExecution {
         sale.ranges = action.ranges
         sale.count = try ranges.reduce(0) { try checkedSum($0, $1.count, "ranges") }
         sale.opened = now
-        store(sale, at: nextIndex)
+        try store(sale, at: nextIndex)
     }
 
     /// Attested energy can freeze between payment and delivery. Only the certificates of a
@@ -116,7 +116,7 @@ extension BlockExecution {
         if action.step == .paid {
             sale.status = .paid
             sale.paid = context.time.rawValue
-            return store(sale, at: entry)
+            return try store(sale, at: entry)
         }
         let delivers: Bool = action.step == .deliver
         if delivers { try requireActiveBuyer(AccountID(sale.buyer)) }
@@ -154,7 +154,7 @@ extension BlockExecution {
         sale.status = delivers ? .delivered : .cancelled
         sale.ranges = []
         sale.closed = context.time.rawValue
-        store(sale, at: entry)
+        try store(sale, at: entry)
     }
 
     func parties(toSale entry: LogIndex) throws -> [UInt64] {
@@ -187,8 +187,9 @@ extension BlockExecution {
         }
     }
 
-    private mutating func store(_ sale: ProtoSaleValue, at entry: LogIndex) {
+    private mutating func store(_ sale: ProtoSaleValue, at entry: LogIndex) throws {
         set(sale, for: .sale(entry))
+        try noteChange(of: sale)
         var event: ProtoSaleChanged = ProtoSaleChanged()
         event.sale = entry.rawValue
         event.seller = sale.seller

@@ -290,5 +290,6 @@ extension BlockExecution {
         event.given = value.given
         event.declined = declined
         record(.reservationChanged(event))
+        noteChange(of: .reservation, entry.rawValue)
     }
 }

@@ -62,6 +62,9 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case declaration = 66
     case reservedFacility = 67
     case sponsorship = 68
+    case operation = 69
+    case operationExpiry = 70
+    case lastChange = 71
 
     /// The name in a leaf's path.
     package var name: String {
@@ -82,12 +85,14 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .suspensionPause: "suspension-pause"
         case .monthGroup: "month-group"
         case .baselineGroup: "baseline-group"
+        case .operationExpiry: "operation-expiry"
+        case .lastChange: "last-change"
         case .counters, .account, .key, .delegation, .device, .baseline, .project, .assignment,
             .series, .segment, .lot, .frozen, .redemption, .retirement, .evidence, .parameters,
             .yield, .authorities, .pending, .reservation, .intake, .programme, .attestor,
             .verification, .certificate, .facility, .offer, .balance, .supply, .rate, .document,
             .sale, .review, .suspension, .recovery, .limit, .recall, .claim, .debt, .inspection,
-            .proposal, .restriction, .dealings, .declaration, .sponsorship:
+            .proposal, .restriction, .dealings, .declaration, .sponsorship, .operation:
             String(describing: self)
         }
     }
@@ -97,7 +102,8 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         switch self {
         case .counters, .supply: 0
         case .rate, .baselineGroup, .declaration, .sponsorship: 1
-        case .monthGroup, .restriction, .dealings, .reservedFacility: 2
+        case .monthGroup, .restriction, .dealings, .reservedFacility, .operationExpiry, .lastChange:
+            2
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
             .verification, .offer, .balance, .document, .sale, .recovery, .recall, .inspection,
@@ -109,7 +115,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .segment, .lot, .frozen, .certificate, .registryRetirement, .recalledSeries,
             .suspensionPause:
             3
-        case .key, .externalID, .meterSerial, .registryNumber, .facility, .claim: 4
+        case .key, .externalID, .meterSerial, .registryNumber, .facility, .claim, .operation: 4
         }
     }
 }

@@ -94,6 +94,9 @@ package struct StateOverlay: StateReader {
     /// A point to which ``rollBack(to:)`` returns.
     package var mark: Int { journal.count }
 
+    /// How many different leaves were written since the mark.
+    func leavesWritten(since mark: Int) -> Int { Set(journal[mark...].lazy.map(\.key)).count }
+
     /// Undoes every write since the mark.
     package mutating func rollBack(to mark: Int) {
         while journal.count > mark {

@@ -6,13 +6,16 @@ import Wire
 extension Transaction {
     /// The devices with signed rows, in the order of the rows; one may occur again.
     package var signingDevices: [DeviceID] {
-        reads.filter { $0.meterSignature != nil }.map(\.device)
+        steps.flatMap { $0.reads.filter { $0.meterSignature != nil }.map(\.device) }
     }
 
     /// The same transaction, which remembers the keys that verify all signed rows of their device.
     ///
     /// One invalid signature refuses the transaction, so nothing is verified after it.
     package func verifyingMeters(with keys: [DeviceID: PublicKey]) -> Transaction {
+        if isGroup {
+            return Transaction(self, steps: groupSteps.map { $0.verifyingMeters(with: keys) })
+        }
         guard let network = Digest(bytes: body.network) else { return self }
         for row in reads where row.meterSignature != nil {
             guard let key = keys[row.device] else { continue }

@@ -39,6 +39,7 @@ extension Transaction {
 
         init(decoding bytes: Data) throws(EncodingError) {
             let envelope = try Parts.envelope(bytes)
+            guard envelope.steps.isEmpty else { throw .notCanonical }
             self.init(
                 body: try ProtoTransactionBody(
                     canonical: envelope.body, limit: LedgerLimits.transactionBytes),

@@ -8,6 +8,8 @@ package import Wire
 /// state. Signatures are judged by ``checkSignatures()``, because that is expensive and is done
 /// once, off the driver's thread.
 ///
+/// A group has its whole ``bytes`` and its ``steps``. All else is that of its first step.
+///
 /// Immutable, and a class only so that it is handed on without copying all of its parts.
 package final class Transaction: Sendable {
     /// The bytes that arrived: a canonical `SignedTransaction`.
@@ -26,6 +28,10 @@ package final class Transaction: Sendable {
     private let bodyBytes: [UInt8]
     /// For each of these devices, all signed rows are known to be signed by the key.
     let verifiedMeterKeys: [DeviceID: PublicKey]
+    /// Empty unless it is a group.
+    let groupSteps: [Transaction]
+    /// Whether the body has a group, a round, a condition or a reference.
+    let usesOperations: Bool
 
     /// Signatures of meters among the reads.
     package var meterSignatureCount: Int { reads.count { $0.meterSignature != nil } }
@@ -33,7 +39,7 @@ package final class Transaction: Sendable {
     /// Decodes and checks the envelope (rule L10, ledger page "Transactions").
     ///
     /// - Throws: a refusal of group 1.
-    package init(decoding bytes: Data, network: Digest) throws(Refusal) {
+    init(single bytes: Data, network: Digest) throws(Refusal) {
         let parts: Parts
         do {
             if let trade = Parts(trade: bytes) {
@@ -54,6 +60,8 @@ package final class Transaction: Sendable {
         case .unspecified, .UNRECOGNIZED: throw Refusal(.channelMissing, "channel")
         default: break
         }
+        usesOperations = body.operationsField != nil
+        if usesOperations { try body.checkOperationsForm() }
         self.body = body
         self.bytes = bytes
         signers = try Transaction.signers(of: body)
@@ -67,11 +75,16 @@ package final class Transaction: Sendable {
         for signature in signatures { submission += signature.bytes }
         submissionHash = Digest.sha256(submission)
         verifiedMeterKeys = [:]
+        groupSteps = []
     }
 
-    init(_ other: Transaction, verifiedMeterKeys: [DeviceID: PublicKey]) {
-        bytes = other.bytes
-        body = other.body
+    /// A copy that differs in what is given.
+    init(
+        _ other: Transaction, bytes: Data? = nil, body: ProtoTransactionBody? = nil,
+        steps: [Transaction] = [], verifiedMeterKeys: [DeviceID: PublicKey]? = nil
+    ) {
+        self.bytes = bytes ?? other.bytes
+        self.body = body ?? other.body
         signers = other.signers
         signatures = other.signatures
         reads = other.reads
@@ -79,13 +92,26 @@ package final class Transaction: Sendable {
         submissionHash = other.submissionHash
         readsOffset = other.readsOffset
         bodyBytes = other.bodyBytes
-        self.verifiedMeterKeys = verifiedMeterKeys
+        self.verifiedMeterKeys = verifiedMeterKeys ?? other.verifiedMeterKeys
+        groupSteps = steps
+        usesOperations = other.usesOperations
     }
 
     /// Verifies every signature in the network's Ed25519 profile.
     ///
     /// - Throws: ``RefusalCode/signatureInvalid`` with the signer's position.
     package func checkSignatures() throws(Refusal) {
+        guard isGroup else { return try checkOwnSignatures() }
+        for (position, step) in groupSteps.enumerated() {
+            do {
+                try step.checkOwnSignatures()
+            } catch {
+                throw error.within(step: position)
+            }
+        }
+    }
+
+    private func checkOwnSignatures() throws(Refusal) {
         for (index, signer) in signers.enumerated() {
             guard signer.key.verifies(signatures[index], .transaction, bodyBytes) else {
                 throw Refusal(.signatureInvalid, "signatures[\(index)]")
@@ -93,7 +119,7 @@ package final class Transaction: Sendable {
         }
     }
 
-    private static func refusal(for error: EncodingError) -> Refusal {
+    static func refusal(for error: EncodingError) -> Refusal {
         switch error {
         case .malformed: Refusal(.malformed)
         case .notCanonical: Refusal(.notCanonical)

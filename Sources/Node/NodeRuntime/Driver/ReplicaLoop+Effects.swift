@@ -63,7 +63,7 @@ extension ReplicaLoop {
         var batch: [Data] = []
         var size = 0
         for bytes in outgoing {
-            if size + bytes.count > ConsensusLimits.transactionBytes
+            if !batch.isEmpty && size + bytes.count > ConsensusLimits.batchBytes
                 || batch.count == ConsensusLimits.transactions
             {
                 send(.transactions(batch), to: directory.others)
@@ -129,8 +129,8 @@ extension ReplicaLoop {
             + duration.components.attoseconds / 1_000_000_000
         driver.blockTimer.recordNanoseconds(nanoseconds / Int64(max(1, blocks.count)))
         for block in blocks {
-            for applied in block.transactions {
-                driver.checked.forget(applied.transaction)
+            for transaction in block.transactions.compactMap(\.submitted) {
+                driver.checked.forget(transaction)
             }
             driver.signers.settle(block.transactions)
             driver.transactionCounter.increment(by: Int64(block.transactions.count))

@@ -75,7 +75,8 @@ extension ChainAccess {
             guard index == first + UInt64(number), let block,
                 block.firstEntry.rawValue <= index, index < block.header.logSize,
                 let transaction = try? Transaction(
-                    decoding: (row[4] as Data) + (row[5] as Data), network: network),
+                    entry: (row[4] as Data) + (row[5] as Data), at: LogIndex(index),
+                    network: network),
                 transaction.id.bytes.elementsEqual(row[1] as Data),
                 transaction.id.head == row[2] as Int64
             else { throw StoreError.damaged("entry #\(first + UInt64(number))") }

@@ -142,7 +142,8 @@ struct LogExport {
     /// Of body and signatures, the first half of an entry; nil if reads are not those that the
     /// body names, or anything is not as it was submitted.
     private func submissionHash(_ bytes: [UInt8]) -> Digest? {
-        (try? Transaction(decoding: Data(bytes), network: network))?.submissionHash
+        // The hash does not depend on the entry's place.
+        (try? Transaction(entry: Data(bytes), at: LogIndex(0), network: network))?.submissionHash
     }
 
     /// A file as it is here, if it is right, else as the node has it.
