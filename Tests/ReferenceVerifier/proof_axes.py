@@ -85,7 +85,7 @@ def version_of(entry):
         found.append(6)
     if has_field_of(9, BODY, body) or has_field_of(9, RECEIPT, entry["receipt"]):
         found.append(9)
-    if has_field_of(11, BODY, body):
+    if has_field_of(11, BODY, body) or has_field_of(11, RECEIPT, entry["receipt"]):
         found.append(11)
     changed = (body["set_parameters"] or {}).get("parameters") or {}
     for message, values in (("TransactionBody", body), ("Parameters", changed), *(("Event", told) for told in events)):

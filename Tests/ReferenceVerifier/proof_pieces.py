@@ -136,14 +136,14 @@ VERSIONS = [
     {},
     {"TransactionBody": [99], "Event": [38, 40]},
     {},
-    {}]
+    {"TransactionBody": range(9, 13)}]
 SIXTH = {"DeviceRegistration": [3, 4], "CloseDevice": [3], "SubmitReads": [2, 3], "SubmitEvidence": [3, 4],
          "Reserve": [9], "RoutePolicy": [8], "OpenProject": [4], "ReadsWithdrawn": [6], "EnergyPlaced": [5],
          "EnergyIssued": [6, 7, 8, 9], "DeviceValue": [8, 9, 10, 11], "FrozenValue": [3],
          "VerificationValue": [12, 13, 14]}
 NINTH = {"Mint": [2], "ProjectCreated": [4], "ReadsAccepted": [5], "EnergyPlaced": [6, 7], "ProjectValue": [9],
          "LotValue": [5, 6], "DeviceDetails": [15], "WithdrawReads": [3]}
-ELEVENTH = {"SubmitReads": [4], "Mint": [3]}
+ELEVENTH = {"Receipt": [5], "SubmitReads": [4], "Mint": [3]}
 # By message and name of a field, the version that knows it first.
 SINCE = {message: {proof_fields.MESSAGES[message][number][0]: place + 1
                    for place, known in enumerate(VERSIONS) for number in known.get(message, ())}

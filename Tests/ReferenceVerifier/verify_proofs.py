@@ -172,7 +172,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         digits = "(0|[1-9][0-9]{0,19})"
         self.is_part = kind in ("energy", "devices")
         known = {8: ("energy", "devices"), 9: ("claims", "energy", "devices", "drecs", "redemption", "device"),
-                 10: ("energy", "drecs", "redemption"), 11: ("energy", "drecs", "redemption")}
+                 10: ("energy", "drecs", "redemption"),
+                 11: ("claims", "energy", "devices", "drecs", "redemption", "device", "account")}
         need(kind in known.get(self.version, ("drecs", "redemption", "account", "device")),
              "a subject of another version")
         if kind == "claims":

@@ -48,7 +48,9 @@ extension ProtoTransactionBody {
         return statesPanels ? .ninth : hasSixthVersionField ? .sixth : actionVersion
     }
 
-    private var isOfOperation: Bool { hasGroup || hasRound || !conditions.isEmpty }
+    private var isOfOperation: Bool {
+        hasGroup || hasRound || !conditions.isEmpty || refersBack > 0
+    }
 
     private var usesAllowance: Bool {
         switch action {
@@ -158,6 +160,7 @@ extension ProtoTransactionBody {
 extension ProtoReceipt {
     /// The first version of the format that knows all of it.
     package var proofVersion: ProofFile.Version {
+        guard previousRound == 0 else { return .eleventh }
         guard !events.contains(where: \.hasCertificatesInEscrow) else { return .tenth }
         guard !events.contains(where: \.hasNinthVersionField) else { return .ninth }
         return events.map { event -> ProofFile.Version in

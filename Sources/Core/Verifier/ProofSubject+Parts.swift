@@ -10,9 +10,11 @@ extension ProofSubject {
     package var isPart: Bool { partVersion != nil }
 
     func isKnown(to version: ProofFile.Version) -> Bool {
+        // Any entry can be a round of an operation.
+        if version >= .eleventh { return true }
         if case .account = self { return version < .eighth }
         if version == .ninth { return true }
-        if version >= .tenth { return hasEnergy }
+        if version == .tenth { return hasEnergy }
         return partVersion == (version < .eighth ? nil : version)
     }
 

@@ -25,7 +25,7 @@ export const FORMATS = [
   { TransactionBody: [], Parameters: [], Event: [] },
   { TransactionBody: [99], Parameters: [], Event: [38, 40] },
   { TransactionBody: [], Parameters: [], Event: [] },
-  { TransactionBody: [], Parameters: [], Event: [] },
+  { TransactionBody: [9, 10, 11, 12], Parameters: [], Event: [] },
 ];
 
 /** The fields that the sixth version added to other messages, by number. */
@@ -43,7 +43,9 @@ export const NINTH_FIELDS = {
 };
 
 /** The same for the eleventh version. */
-export const ELEVENTH_FIELDS = { SubmitReads: [4], Mint: [3] };
+export const ELEVENTH_FIELDS = {
+  TransactionBody: [9, 10, 11, 12], Receipt: [5], SubmitReads: [4], Mint: [3],
+};
 
 export const INITIATIVE = 1n;
 /** The steps of a recall that proofs have. */

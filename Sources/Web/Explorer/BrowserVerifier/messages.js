@@ -122,8 +122,11 @@ function varint(reader) {
 export function hasFieldOf(version, schema, message) {
   return Object.values(schema).some(([name, kind, since]) => {
     const value = message[name];
-    if (since === version) return (value.length ?? Number(value)) > 0;
     const inner = Array.isArray(kind) ? kind[0] : kind;
+    if (since === version) {
+      return typeof inner === "object"
+        ? [value ?? []].flat().length > 0 : (value.length ?? Number(value)) > 0;
+    }
     return typeof inner === "object"
       && [value ?? []].flat().some((one) => hasFieldOf(version, inner, one));
   });
@@ -139,7 +142,7 @@ export function versionOf({ action, body, receipt }) {
     versions.push(6);
   }
   if (hasFieldOf(9, BODY, body) || hasFieldOf(9, RECEIPT, receipt)) versions.push(9);
-  if (hasFieldOf(11, BODY, body)) versions.push(11);
+  if (hasFieldOf(11, BODY, body) || hasFieldOf(11, RECEIPT, receipt)) versions.push(11);
   if (body[action]?.consent || body.register_account?.allowsRecovery
     || body.suspend_account?.reason) versions.push(7);
   const { rules, expectationSigmasPpm } = body.set_parameters?.parameters ?? {};

@@ -118,11 +118,12 @@ export function isPart({ kind }) {
 
 function subjectAndDepth(value, version) {
   const named = value instanceof Map ? value.get("kind") : null;
-  need(version < 10 || ["drecs", "redemption", "energy"].includes(named), "no subject");
+  need(version !== 10 || ["drecs", "redemption", "energy"].includes(named), "no subject");
   if (version === 8 || (version >= 9 && isPart({ kind: named }))) {
     return partSubject(...members(value, "kind", "id"));
   }
-  if (version === 9 && !["drecs", "redemption", "device"].includes(named)) {
+  if (version >= 11 ? named === "claims"
+    : version === 9 && !["drecs", "redemption", "device"].includes(named)) {
     return claimsSubject(...members(value, "kind", "id"));
   }
   if (version < 6 || !(value instanceof Map) || !value.has("depth")) {
