@@ -64,7 +64,7 @@ class LargeImportTests(RunningNetwork):
         # A device has several rows, which may repeat its readings at a shift.
         self.assertEqual(member, {"/v1/names/resolve": 1, "/v1/devices/resolve": 3, "/v1/reads/resolve": 3,
                                   "/v1/dry-run": 3, "/v1/transactions": 3})
-        self.assertEqual(public, 8, "the version, network twice, nonce, account, waiting rows, pools and parameters")
+        self.assertEqual(public, 7, "the version, network, nonce, account, waiting rows, pools and parameters")
         self.assertEqual(sorted(row["line"] for row in rows["accepted"]), list(range(2, DEVICES * DAYS + 2)))
         self.assertEqual(len({(row["device"], row["entry"]) for row in rows["accepted"]}), DEVICES)
         self.assertEqual(recorded_energy(rows["summary"][0]), DEVICES * 5_003)
@@ -207,7 +207,7 @@ class LargeImportTests(RunningNetwork):
             f"{name},2023-09-01T12:00:00Z,400,Wh\n" for name in NAMES[:300]
         )
         rows, public, member = self.counted("readings", "submit", self.write("single.csv", text))
-        self.assertEqual((len(rows["accepted"]), public, member["/v1/reads/latest"]), (300, 8, 1))
+        self.assertEqual((len(rows["accepted"]), public, member["/v1/reads/latest"]), (300, 7, 1))
         reading = json.loads(self.network.get("/v1/devices/D1/reads")[1])
         self.assertEqual(reading["items"][0]["end"], "2023-09-01T18:00:00Z")
 
@@ -228,7 +228,7 @@ class TwinTests(RunningNetwork):
             found = self.rows("device", "import", table("c"), *other, code=REFUSED, environment=environment)
         for original, row in zip(originals, found["refused"], strict=True):
             self.assertIn(f"{original['device']} of {owner[3]} has the same place", row["reason"])
-        self.assertLess(len(public.asked) + len(member.asked), 7)
+        self.assertLess(len(public.asked) + len(member.asked), 6)
 
 
 @pytest.mark.large

@@ -2,6 +2,7 @@ import Ledger
 import Localization
 package import NIOCore
 package import Primitives
+import Synchronization
 
 /// A connection to a node: its public port for queries, its member port for submissions.
 package struct NodeClient: Sendable {
@@ -17,6 +18,13 @@ package struct NodeClient: Sendable {
     let transport: any NodeTransport
     /// Receives progress messages for the terminal.
     let note: @Sendable (String) -> Void
+    private let knownGenesis: KnownGenesis = .init()
+
+    /// A network never changes its genesis file, so all copies of a client share one request.
+    private final class KnownGenesis: Sendable {
+        let document: Mutex<GenesisDocument?> = .init(nil)
+        let firstRequest: AsyncLock = .init()
+    }
 
     /// - Parameter timeout: the longest wait for a response to start or to continue.
     package init(
@@ -79,6 +87,16 @@ package struct NodeClient: Sendable {
     package func network() async throws -> Digest { try await genesis().hash }
 
     func genesis() async throws -> GenesisDocument {
+        if let known = knownGenesis.document.withLock({ $0 }) { return known }
+        return try await knownGenesis.firstRequest.run {
+            if let known = knownGenesis.document.withLock({ $0 }) { return known }
+            let document: GenesisDocument = try await requestGenesis()
+            knownGenesis.document.withLock { $0 = document }
+            return document
+        }
+    }
+
+    private func requestGenesis() async throws -> GenesisDocument {
         let genesis = try await bytes(.genesis)
         do {
             return try GenesisDocument(parsing: genesis)
