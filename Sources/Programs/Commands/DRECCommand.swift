@@ -36,7 +36,7 @@ package enum Program {
             if let text = Overview.text(for: arguments) { throw CleanExit.message(text) }
             var command = try await parse()
             guard var verb = command as? any AsyncParsableCommand else { return try command.run() }
-            try await Output.run { try await verb.run() }
+            try await Output.run(arguments) { try await verb.run() }
         } catch {
             NarrowedRoot.exit(withError: error)
         }

@@ -145,7 +145,7 @@ struct InProcessDriver: Driver {
                 guard var verb = command as? any AsyncParsableCommand else {
                     return try command.run()
                 }
-                try await Output.run { try await verb.run() }
+                try await Output.run(words) { try await verb.run() }
             }
         } catch let exit as ExitCode {
             outcome.withLock { $0.code = exit.rawValue }

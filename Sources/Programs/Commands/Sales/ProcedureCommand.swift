@@ -1,5 +1,6 @@
 import ArgumentParser
 import Client
+import Ledger
 import LedgerSchema
 import Localization
 import PortalCore
@@ -19,7 +20,7 @@ extension ProcedureName {
 }
 
 /// Runs a procedure, with an option for each of its fields.
-struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
+struct ProcedureCommand<Name: ProcedureName>: DescribedCommand, OperationCommand {
     private static var procedure: Procedure { Name.usage.procedure }
 
     static var configuration: CommandConfiguration {
@@ -56,33 +57,25 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
     }
 
     @OptionGroup var signing: SigningOptions
+    @OptionGroup var idempotency: IdempotencyOption
     @OptionGroup var given: DescribedOptions<Self>
     @Option(
         help: ArgumentHelp(
             "A file to attach, or a page's JPEG photo; may be repeated.",
             visibility: Self.procedure.takesFiles ? .default : .private))
     var file: [String] = []
-    @Flag(
-        help: ArgumentHelp(
-            "Do not ask for confirmation.", visibility: Self.mayAsk ? .default : .private))
-    var yes: Bool = false
+    @OptionGroup var question: Question
     @Flag(
         help: ArgumentHelp(
             Procedure.replace.help(for: .settled),
-            visibility: Self.procedure == .replace ? .default : .private))
+            visibility: Self.procedure.fields.contains(.settled) ? .default : .private))
     var settled: Bool = false
-
-    private static var asksFirst: Bool {
-        [.confirmRecall, .replace, .publishInspection].contains(procedure)
-    }
-
-    private static var mayAsk: Bool { asksFirst || procedure == .approve }
 
     /// The options' values. As in other commands, a key file may stand for its public key.
     private func texts() throws -> [String: String] {
         var texts: [String: String] = given.texts
         let key: String = RequestField.takeoverKey.rawValue
-        if Self.asksFirst || yes { texts[RequestField.confirmed.rawValue] = "yes" }
+        if question.yes { texts[RequestField.confirmed.rawValue] = "yes" }
         texts[key] = try texts[key].map {
             Array(try PublicKeyArgument(argument: $0).bytes("--takeover-key")).hex
         }
@@ -110,39 +103,30 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
             return DocumentFile(name: path, bytes: bytes, slot: slot)
         }
         var texts: [String: String] = try texts()
+        let hashes: [Digest] = files.map { .sha256($0.bytes) }
         let document: String = RequestField.document.rawValue
         // Papers name at most 10,000 devices, so a fleet has several.
         let numbers: [Substring] = texts[document]?.split(separator: ",") ?? []
-        guard Self.procedure.subject == .document, numbers.count > 1 else {
-            return try await perform(texts, files)
-        }
-        for number in numbers {
-            texts[document] = String(number)
-            try await perform(texts, files)
+        let isList: Bool = Self.procedure.subject == .document && numbers.count > 1
+        for part in 0..<(isList ? numbers.count : 1) {
+            if isList { texts[document] = String(numbers[part]) }
+            try await perform(
+                texts, files, as: operation(Self.procedure.roles, files: hashes, part: part))
         }
     }
 
-    private func ask(_ effects: Phrase) throws {
-        var question: Question = .init()
-        question.yes = yes
-        // A replacement only settles a debt, so a script may make it unasked, like a transfer.
-        guard Self.procedure != .replace else { return try question.show("\(effects)") }
-        try question.ask("\(effects)", mustBeAnswered: true)
-    }
-
-    private func perform(_ texts: [String: String], _ files: [DocumentFile]) async throws {
+    /// A procedure that no script may run unasked refuses a request without the field `confirmed`.
+    ///
+    /// - Parameter accepted: the text of that refusal, once the user has agreed to it.
+    private func perform(
+        _ texts: [String: String], _ files: [DocumentFile], as request: OperationRequest,
+        accepted: String = ""
+    ) async throws {
         do {
             try await signing.withBusiness { business in
-                if Self.asksFirst,
-                    let effects = try await business.consequences(
-                        of: Self.procedure, { texts[$0.rawValue] })
-                {
-                    // An inspection's outcome repeats its effects.
-                    if yes, Self.procedure != .publishInspection { Output.note("\(effects)") }
-                    try ask(effects)
-                }
                 let outcome: Business.Outcome = try await business.perform(
-                    Self.procedure, { texts[$0.rawValue] }, files: files)
+                    Self.procedure, { texts[$0.rawValue] }, files: files, as: request,
+                    confirm: { if !accepted.hasSuffix("\($0)") { try question.show($0) } })
                 let result: StepResult = await business.result(of: Self.procedure, outcome.number)
                 // A user needs only the sale's number, whichever document the step has made.
                 let number: UInt64 = (result.sale ?? result.number).rawValue
@@ -151,11 +135,13 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
             }
         } catch let invalid as InvalidRequest {
             let confirmed: String = RequestField.confirmed.rawValue
-            if let effects = invalid.problems[.confirmed], texts[confirmed] == nil {
-                try ask(effects)
-                return try await perform(texts.merging([confirmed: "yes"]) { $1 }, files)
+            guard let effects = invalid.problems[.confirmed], texts[confirmed] == nil else {
+                throw invalid.refusal(of: Self.procedure)
             }
-            throw invalid.refusal(of: Self.procedure)
+            try question.require(effects)
+            try await perform(
+                texts.merging([confirmed: "yes"]) { $1 }, files, as: request,
+                accepted: "\(effects)")
         }
     }
 }

@@ -3,6 +3,7 @@ import Client
 import Foundation
 import Intake
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Synchronization
@@ -59,7 +60,7 @@ enum Output {
         }
     }
 
-    private static func isUnsafe(_ scalar: Unicode.Scalar) -> Bool {
+    static func isUnsafe(_ scalar: Unicode.Scalar) -> Bool {
         Escaping.isHidden(scalar) && scalar != "\n" && scalar != "\t"
     }
 
@@ -127,10 +128,13 @@ enum Output {
     private static let messageLimit = 1_000
 
     /// Runs a command and turns what it throws into a message and an exit code.
-    static func run(_ body: () async throws -> Void) async throws {
+    ///
+    /// - Parameter arguments: the command line, without the program's name.
+    static func run(_ arguments: [String] = [], _ body: () async throws -> Void) async throws {
+        let invocation: Invocation = .init(arguments)
         do {
             try DescriptorLimit.require(DescriptorLimit.verb)
-            try await body()
+            try await Invocation.$current.withValue(invocation) { try await body() }
             if let reason = fault.withLock({ $0 }), !reason.isEmpty {
                 throw ClientFailure.failed("the output cannot be written: \(reason)")
             }
@@ -140,6 +144,9 @@ enum Output {
             throw ExitCode(1)
         } catch let invalid as InvalidRequest {
             for line in invalid.lines { note("drec: \(line)") }
+            throw ExitCode(1)
+        } catch let other as KeyOfOtherRequest {
+            note("drec: --idempotency-key: \(other)")
             throw ExitCode(1)
         } catch let refusal as Refusal {
             note("drec: refused, \(refusal)")
@@ -157,7 +164,13 @@ enum Output {
             note("drec: \(path)\(SystemReason.of(error))")
             throw ExitCode(2)
         } catch {
-            note("drec: \(error)")
+            guard let advice = invocation.advice else {
+                note("drec: \(error)")
+                throw ExitCode(2)
+            }
+            // A failure's own advice is for commands that cannot be repeated safely.
+            let message: String? = (error as? ClientFailure)?.reason.message.description
+            note("drec: \(message ?? "\(error)")\n\(advice)")
             throw ExitCode(2)
         }
     }

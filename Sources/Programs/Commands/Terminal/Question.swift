@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Foundation
+import Localization
 
 /// Asks before something is done that cannot be undone.
 struct Question: ParsableArguments {
@@ -28,6 +29,19 @@ struct Question: ParsableArguments {
             throw ValidationError("\(sentence) Give --yes to do it.")
         }
         try Question.readAnswer(to: sentence)
+    }
+
+    /// Shows a plan's consequences, and asks if somebody can answer.
+    func show(_ consequences: Phrase) throws { try show("\(consequences)") }
+
+    /// Asks at a terminal, and tells a script nothing.
+    func askAtTerminal(_ consequences: Phrase) throws {
+        try ask("\(consequences)", mustBeAnswered: false)
+    }
+
+    /// Asks at a terminal. A script has to give `--yes`.
+    func require(_ consequences: Phrase) throws {
+        try ask("\(consequences)", mustBeAnswered: true)
     }
 
     private static func readAnswer(to sentence: String) throws {

@@ -105,6 +105,9 @@ package struct FinalReceipt: Sendable {
         bytes = answer.bytes
     }
 
+    /// The action that was recorded, for a caller that did not plan it.
+    package var action: V1.Action? { try? Resource.entry(index).decode(bytes).action }
+
     /// The log index with its mark: `#12`.
     package var entry: String { index.description }
 }

@@ -14,8 +14,8 @@ package struct OperationRequest: Sendable {
     package let roles: KeyRoles
     /// Whether an earlier run may have left an attempt in some node's pool.
     package var isResumed: Bool = false
-    /// For a terminal: how to finish the operation, if a run ends without knowing its result.
-    package var finishingAdvice: String?
+    /// Called before each round is sent. From then on, only a run with the same key is safe.
+    package var willSend: @Sendable () -> Void = {}
 
     /// - Parameter key: nil for work that nobody will repeat.
     package init(_ name: String, key: String? = nil, input: [UInt8] = [], roles: KeyRoles = .all) {

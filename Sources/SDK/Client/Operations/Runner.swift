@@ -8,6 +8,7 @@ import Wire
 /// One run of an operation. Of all attempts at a round, the ledger applies only the first, so the
 /// runner is free to plan and sign again whenever it is in doubt.
 struct Runner<Value> {
+    typealias Start = (finished: FinishedOperation<Value>?, hasOperations: Bool, hasRounds: Bool)
     private typealias Record = V1.OperationState.Operation
 
     /// The ledger before a plan is made.
@@ -38,7 +39,7 @@ struct Runner<Value> {
 
     private let request: OperationRequest
     private let signer: Signer
-    private let channel: ProtoChannel
+    var channel: ProtoChannel
     private let network: Digest
     private let id: [UInt8]
     private let secret: [UInt8]
@@ -70,44 +71,48 @@ struct Runner<Value> {
         note = RoundNote(input: request.input, key: signer.keys[0].publicKey, secret: secret)
     }
 
+    /// - Parameter isOneRound: whether to return after a round that is not the last.
     mutating func run(
-        _ procedure: (Plan) async throws -> Value, confirm: (Phrase) async throws -> Void
+        _ procedure: (Plan) async throws -> Value, confirm: (Phrase) async throws -> Void,
+        isOneRound: Bool = false
     ) async throws -> FinishedOperation<Value> {
         var single: SingleSteps = .init(channel: channel)
-        do {
-            while lostRaces < Self.tries {
-                let position: Position = try await position(after: single)
-                if let finished = try finished(at: position) { return finished }
-                let plan: Plan = blankPlan(at: position)
-                do {
-                    let value: Value = try await procedure(plan)
-                    try await requireHope(for: plan, at: position)
-                    try await self.confirm(plan, with: confirm)
-                    let last: [FinalReceipt]? =
-                        if position.state.hasOperations {
-                            try await send(plan, value, at: position)
-                        } else {
-                            try await send(plan, singly: &single, at: position)
-                        }
-                    guard let last, plan.isLast || plan.steps.isEmpty else { continue }
-                    return .init(value, result: plan.result, earlier: plan.earlier, last: last)
-                } catch let repeated as AlreadyProposed {
-                    let receipt: FinalReceipt = try await client.receipt(
-                        ofRepeated: repeated.number)
-                    return .init(nil, result: nil, earlier: plan.earlier, last: [receipt])
-                } catch let error where !Self.isTemporary(error) {
-                    guard try await giveUp(at: position) else { continue }
-                    throw Self.stating(single.sent.isEmpty ? plan.earlier : single.sent, in: error)
-                }
+        (refused, lostRaces) = (nil, 0)
+        while lostRaces < Self.tries {
+            let position: Position = try await position(after: single)
+            if let finished = try finished(at: position) { return finished }
+            let plan: Plan = blankPlan(at: position)
+            do {
+                let value: Value = try await procedure(plan)
+                try await requireHope(for: plan, at: position)
+                try await self.confirm(plan, with: confirm)
+                let last: [FinalReceipt]? =
+                    if position.state.hasOperations {
+                        try await send(plan, value, at: position)
+                    } else {
+                        try await send(plan, singly: &single, at: position)
+                    }
+                guard let last, plan.isLast || plan.steps.isEmpty || isOneRound else { continue }
+                return .init(value, result: plan.result, earlier: plan.earlier, last: last)
+            } catch let repeated as AlreadyProposed {
+                let receipt: FinalReceipt = try await client.receipt(ofRepeated: repeated.number)
+                return .init(nil, result: nil, earlier: plan.earlier, last: [receipt])
+            } catch let error where !Self.isTemporary(error) {
+                guard try await giveUp(at: position) else { continue }
+                throw Self.stating(single.sent.isEmpty ? plan.earlier : single.sent, in: error)
             }
-            throw ClientFailure.failed(
-                Phrase("It is not finished, because other work kept coming first. Try again."))
-        } catch let failure as ClientFailure where hasSent && !failure.isRefusal {
-            throw failure.advising(request.finishingAdvice)
         }
+        throw ClientFailure.failed(
+            Phrase("It is not finished, because other work kept coming first. Try again."))
     }
 
     // MARK: Before a round
+
+    /// The operation's state, for a caller that reads much before its first round.
+    mutating func start() async throws -> Start {
+        let position: Position = try await position(after: SingleSteps(channel: channel))
+        return (try finished(at: position), position.state.hasOperations, !position.rounds.isEmpty)
+    }
 
     private mutating func position(after single: SingleSteps) async throws -> Position {
         let key: PublicKey = signer.keys[0].publicKey
@@ -196,6 +201,7 @@ struct Runner<Value> {
         let bytes: Data = try await sign(plan, as: round, at: position)
         values[try SignedBytes(firstStepOf: bytes).id.hex] = value
         hasSent = true
+        request.willSend()
         return try await take(client.submit(round: bytes), on: plan, at: position)
     }
 
@@ -282,6 +288,7 @@ struct Runner<Value> {
             .endRound(.init()), by: signer.alone(for: position.state.account ?? signer.account))
         let bytes: Data = try await sign(plan, as: round, at: position)
         hasSent = true
+        request.willSend()
         guard case .refused(let reason, _) = try await client.submit(round: bytes) else {
             return true
         }
@@ -316,15 +323,5 @@ extension FailureReason {
     /// Whether it says only that another transaction came first.
     fileprivate var isConflict: Bool {
         isOfNonce || code == .roundUsed || code == .conditionOutdated
-    }
-}
-
-extension ClientFailure {
-    fileprivate func advising(_ advice: String?) -> ClientFailure {
-        guard let advice else { return self }
-        var reason: FailureReason = self.reason
-        reason.advice = advice
-        guard case .unsettled(let transaction, _) = self else { return .failed(reason) }
-        return .unsettled(transaction: transaction, reason)
     }
 }

@@ -31,7 +31,7 @@ extension Signer {
         return PreviewedPlan(value: value, plan: plan, events: try await client.dryRun(plan))
     }
 
-    private func blankPlan() async throws -> Plan {
+    func blankPlan() async throws -> Plan {
         Plan(
             by: self, network: try await genesis().hash,
             seed: Array(OperationRequest.randomKey().utf8), earlier: [], lostRaces: 0)
