@@ -27,6 +27,7 @@ let package = Package(
         .target(name: "Wire", dependencies: [protobuf], swiftSettings: fuzzed),
         .target(name: "CCountries"),
         .target(name: "CZones"),
+        .target(name: "CPageFiles"),
         .target(
             name: "Primitives",
             dependencies: ["CCountries", "CLibcrypto", "CSodium", "Wire", protobuf],
@@ -73,7 +74,7 @@ let package = Package(
             name: "Fuzz",
             dependencies: [
                 "Claims", "Intake", "Ledger", "Merkle", "Primitives", "SampleNetworks", "Verifier",
-                "Wire", "FileFormats", protobuf,
+                "Wire", "FileFormats", "CPageFiles", protobuf,
             ],
             swiftSettings: fuzzed + [.unsafeFlags(["-parse-as-library"])],
             linkerSettings: [.unsafeFlags(["-sanitize=fuzzer,address"])]),

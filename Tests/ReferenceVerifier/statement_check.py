@@ -5,15 +5,15 @@ import collections
 import datetime
 import itertools
 import re
+import unicodedata
 
-from proof_axes import EPOCH, LAST_SECOND
-from proof_pieces import Refused, need
+from proof_axes import EPOCH, LAST_SECOND, common
+from proof_pieces import ACCOUNT, Refused, data, need, parse
 from proof_verified import span
 from statement_page import RULES, Page, collapsed, fits
 
 ANYTHING = "[^\t]+"
-AMOUNT = re.compile("(?<![0-9A-Za-z#])([0-9]+(?:[ ,.][0-9]+)*) ?([kMG]?)Wh")
-UNITS = {"": 1, "k": 1e3, "M": 1e6, "G": 1e9}
+FAULTS = ("withdrawn", "frozen", "doubted")
 
 
 def filled(template, values):
@@ -36,6 +36,14 @@ class Formats:
 
     def number(self, value):
         return f"{value:,}".replace(",", self.rules["groupMark"])
+
+    def at_most(self, value):
+        digits, anything = list(str(value)), ["[0-9]"]
+        forms = [digits, *(anything * length for length in range(1, len(digits))),
+                 *([*digits[:at], f"[0-{int(digit) - 1}]", *anything * (len(digits) - at - 1)]
+                   for at, digit in enumerate(digits) if digit != "0")]
+        return "|".join("".join(self.rules["groupMark"] * (at > 0 and (len(form) - at) % 3 == 0) + digit
+                                for at, digit in enumerate(form)) for form in forms)
 
     def thousandths(self, value):
         fraction = f"{value % 1000:03}".rstrip("0")
@@ -65,9 +73,13 @@ class Formats:
                       values | self.names(last, 2))
 
 
+def sources_of(proof, summary):
+    """The readings, if they are all that ever backed the D-RECs. Otherwise a node lists others."""
+    return [] if summary["standing"] in FAULTS or summary["refills"] or proof.withdrawn else proof.placed
+
+
 def reading_values(proof, summary, formats):
-    is_changed = summary["standing"] in ("withdrawn", "frozen", "doubted") or summary["refills"] or proof.withdrawn
-    if is_changed or not proof.placed:
+    if not sources_of(proof, summary):
         return {"generated": ANYTHING, "device": "D[0-9]+"}
     start = min(read["window"][0] if read["kind"] != 3 and read["window"][0] else read["start"]
                 for read in proof.placed)
@@ -94,8 +106,49 @@ def project_values(proof, summary, formats):
     return values
 
 
-def values_of(proof, total, formats):
+def scope_facts(proof, summary, redeem):
+    """Whether energy is from outside the market and the period of its use; None if unknown."""
+    known = {one["id"]: one["country"] for one in summary["projects"]}
+    countries = {known.get(f"P{one[0]}") for one in proof.ranges}
+    market = next((one for one in RULES["markets"] if redeem["location"] in one), [redeem["location"]])
+    first = time_of(redeem["period_start"]).year
+    last = max(first, time_of(redeem["period_end"] - 1).year)
+    is_later = any(time_of(read["start"] - 14 * 3600).year > last for read in sources_of(proof, summary))
+    return {"OutsideMarket": None if None in countries else not countries <= set(market),
+            "OutsidePeriod": any(not first <= one[1] <= last for one in proof.ranges)
+            or any(one["attested"] for one in summary["projects"]) and (is_later or None)}
+
+
+def proved_name(page, proof, account):
+    if page.account_proof is None:
+        return ""
+    other = type(proof)(data(page.account_proof), proof.genesis).run()
+    need(other.holds and other.kind == "account" and other.leaf_key[1:] == account.to_bytes(8, "big"),
+         "the proof of its redeemer's name does not hold")
+    return other.leaf(other.leaf_key, ACCOUNT)["legal_name"]
+
+
+def page_values(page, proof, summary, body):
+    """The redeemer's name, and the conditions under which a sentence may appear or be left out."""
+    redeem, is_current = body["redeem"], page.stated_checksum is not None
+    name = proved_name(page, proof, body["account"])
+    is_self = unicodedata.normalize("NFC", name) == unicodedata.normalize("NFC", redeem["beneficiary"])
+    facts = {
+        "Current": is_current, "Release10": not is_current and page.scripts == [RULES["release10Script"]],
+        "Faulty": summary["standing"] in FAULTS or page.warning is not None, "Self": is_self if is_current else None,
+        "Contribution": fits(["Contribution claim:[0-9a-f]{64}"], redeem["purpose"]),
+        "Estimated": any("estimated" in part["notes"] for part in summary["standingParts"]),
+        "Refilled": bool(summary["refills"]), "Sourced": bool(sources_of(proof, summary)),
+        **scope_facts(proof, summary, redeem)}
+    return {"name": (literal(name) or "(?!)") if is_current else ".+",
+            "agent": (literal(name) or f"A{body['account']}") if is_current else ".+",
+            **{f"is{fact}": "(?!)" * (is_true is False) for fact, is_true in facts.items()},
+            **{f"not{fact}": "(?!)" * (is_true is True) for fact, is_true in facts.items()}}
+
+
+def values_of(page, proof, formats):
     entry, summary = proof.by_index[proof.redemption], proof.summary()
+    total = sum(last - first + 1 for *_, first, last in proof.ranges)
     redeem = entry["body"]["redeem"]
     purpose = literal(redeem["purpose"])
     if kind := re.fullmatch("(Contribution|Electricity consumption) claim:[0-9a-f]{64}", redeem["purpose"]):
@@ -108,16 +161,24 @@ def values_of(proof, total, formats):
         "redeemed": formats.moment(entry["receipt"]["time"]) if proof.has_history else ANYTHING,
         "kWh": formats.number(total), "MWh": formats.thousandths(total), "network": literal(proof.name),
         "genesis": proof.network.hex(), **reading_values(proof, summary, formats),
-        **project_values(proof, summary, formats)}
-    return {name: f"(?:{value})" for name, value in values.items()}
+        **project_values(proof, summary, formats), **page_values(page, proof, summary, entry["body"]),
+        "mostKWh": formats.at_most(total), "mostWh": formats.at_most(total * 1000),
+        "decimalMark": literal(formats.rules["decimalMark"])}
+    values = {name: f"(?:{value})" for name, value in values.items()}
+    return values | {name: f"(?:{filled(term, values)})" for name, term in RULES["terms"].items()}
 
 
-def exceeds(total, path, text, redeem, formats):
-    text += " Wh" if path.endswith("/details/div.scroll/table/tbody/tr") else ""
-    for words in filter(AMOUNT.search, map(collapsed, (redeem["purpose"], redeem["beneficiary"]))):
-        text = re.sub(literal(words), "", text)
-    return any(float(".".join(re.sub("[^0-9]", "", part) for part in amount.split(formats.rules["decimalMark"])[:2]))
-               * UNITS[unit] > total * 1000 + 0.5 for amount, unit in AMOUNT.findall(text))
+def serials(proof, place, formats):
+    """The cell with the registry's numbers, which also has names that the proof lacks."""
+    if not proof.has_history:
+        return "(?:\t[^\t]*)?"
+    needed = [f"(?<![0-9]){leaf['number'] + (serial - run[2]) // 1000}(?![0-9])"
+              for run, leaf in proof.certificates if leaf["issued"] and common(run, place)
+              for serial in common(run, place)[2:]]
+    if not needed:
+        return ""
+    needed += [] if proof.retirements else [formats.rules["unretired"]]
+    return "\t" + "".join(f"(?=.*{one})" for one in needed) + "[^\t]*"
 
 
 def compare(page, proof):
@@ -128,25 +189,27 @@ def compare(page, proof):
                     and len(page.scripts) == 1 and page.scripts[0] in one["scripts"]), None)
     need(wording, "its scripts or its language are not those of a known statement")
     formats, lines = Formats(page.language), RULES["lines"] | wording["lines"]
-    total = sum(last - first + 1 for *_, first, last in proof.ranges)
-    values, redeem = values_of(proof, total, formats), proof.by_index[proof.redemption]["body"]["redeem"]
+    need(page.stated_checksum is not None
+         or parse(proof.genesis).get("parameters", {}).get("rules", 0) < RULES["checksumsFromRules"],
+         "its checksum was removed")
+    values = values_of(page, proof, formats)
     patterns = {kind: [filled(one, values) for one in lines[kind]] for kind in lines} | {"row": [".*"], "csv": [".*"]}
     found = collections.defaultdict(list)
     for path, text in page.lines:
-        kinds = next((place["kinds"] for place in RULES["places"] if fits([filled(place["path"], RULES)], path)), [])
+        kinds = next((place["kinds"] for place in RULES["places"] if fits([filled(place["path"], values)], path)), [])
         kind = next((one for one in kinds if one in patterns and fits(patterns[one], text)), None)
-        need(kind and (kind == "reading" or proof.frozen or not exceeds(total, path, text, redeem, formats)),
-             f"it shows {text}")
+        need(kind, f"it shows {text}")
         found[kind].append(text)
-    for kind in RULES["required"]:
-        need(len(found[kind]) == 1, f"it does not show its {kind} exactly once")
+    for kind in sorted(RULES["counts"].keys() & lines.keys()):
+        need(fits([filled(RULES["counts"][kind], values)], str(len(found[kind]))),
+             f"it does not show its {kind} exactly once")
     for kind in "row", "csv":
         need(len(found[kind]) == len(proof.ranges), "it does not list each range of D-RECs exactly once")
         for text, one in zip(found[kind], proof.ranges):
             count = one[3] - one[2] + 1
             row = {"range": literal(span("DREC", *one)), "count": formats.number(count), "digits": count,
-                   "vintage": one[1]}
-            need(fits([filled(template, row) for template in lines[kind]], text), f"it shows {text}")
+                   "vintage": one[1], "serials": serials(proof, one, formats)}
+            need(fits([filled(template, values | row) for template in lines[kind]], text), f"it shows {text}")
     need(page.stated_checksum in (None, page.checksum), "its text was changed after the node wrote it")
 
 
@@ -157,4 +220,4 @@ def findings(raw, proof):
         compare(page, proof)
     except Refused as refused:
         return str(refused), None
-    return None, next((text for path, text in page.lines if path.endswith("/p.notice.bad")), None)
+    return None, page.warning

@@ -43,7 +43,7 @@ def sha256(text):
 class Page:
     def __init__(self, raw):
         self.lines, self.markup, self.scripts = [], [], []
-        self.language = self.stated_checksum = None
+        self.language = self.stated_checksum = self.account_proof = None
         self.open, self.cells = [], [""]
         try:
             page = raw.decode().replace("\r", "")
@@ -54,6 +54,7 @@ class Page:
         need(not self.open, "it is incomplete")
         self.end_line()
         self.checksum = sha256("\n".join(text for _, text in self.lines))
+        self.warning = next((text for path, text in self.lines if path.endswith("/p.notice.bad")), None)
 
     def read(self, kind, script, slash, name, attributes, closing, text, stray):
         need(not stray, f"it has the markup {stray}")
@@ -61,6 +62,8 @@ class Page:
             self.cells[-1] += unescaped(text)
         if kind == "":
             self.scripts.append(sha256(script))
+        if kind == ' type="text/plain"':
+            self.account_proof = script
         if name and not slash:
             self.start(name, attributes)
         if slash or name in ("meta", "link", "input", "br") or closing and name in ("path", "circle", "rect"):

@@ -1,6 +1,10 @@
 """Edits of a saved statement that no verifier may pass, and ways of saving it that all must."""
 
+import contextlib
 import re
+
+from proof_pieces import Refused
+from statement_page import Page
 
 PROOF = r'<script type="application/vnd.*?</script>'
 
@@ -15,8 +19,15 @@ def edited(page, pattern, replacement):
 
 
 def without_checksum(page):
-    """What a forger would do first, and what earlier releases wrote."""
     return re.sub(rb'<meta name="drec-checksum"[^>]*>', b"", page)
+
+
+def forged(page, pattern, replacement):
+    """An edit by somebody who computes the checksum again, if the page has one and can still be read."""
+    changed = edited(page, pattern, replacement)
+    with contextlib.suppress(Refused):
+        changed = re.sub(rb'(?<="drec-checksum" content=")\w+', Page(changed).checksum.encode(), changed)
+    return changed
 
 
 def forgeries(page):
@@ -35,7 +46,7 @@ def forgeries(page):
         ("another count", r'(<td class="n"[^>]*>)', r"\g<1>9"),
         ("a row twice", r"<tr><th scope=\"row\".*?</tr>", r"\g<0>\g<0>"),
         ("another count in the CSV file", r"(%0D%0ADREC[^,]*,)", r"\g<1>9"),
-        ("more energy in the history", r"(<ol class.*?\d)(\s+kWh)", r"\g<1>000\2"),
+        ("more energy in a history", "</main>", '<div class="screen"><p>Issued 237 000 kWh</p></div></main>'),
         ("more energy in the footer", "</footer>", "<p>In all 237 000 kWh</p></footer>"),
         ("an added paragraph", "</article>", "<p>Also for Other Ltd</p></article>"),
         ("a second claim", "<footer>", '<footer><p class="lead">Other Ltd has redeemed it.</p>'),
@@ -49,7 +60,9 @@ def forgeries(page):
         ("a handler", "<body", '<body onload="alert(1)"'),
         ("a picture", "</article>", '<img src="data:,"></article>'),
     ]:
-        yield name, edited(without_checksum(page), pattern, replacement)
+        yield name, forged(page, pattern, replacement)
+    if b"<ol class" in page:
+        yield "more energy in the history", edited(page, r"(<ol class.*?\d)(\s+kWh)", r"\g<1>000\2")
 
 
 def saved_copies(page):

@@ -158,11 +158,11 @@ class ExplorerPageTests(RunningNetwork):
         page.wait_for_selector("details[open]")
 
     def test_times_are_in_the_readers_zone_too(self):
-        page = self.open(self.statement, timezone_id="Asia/Kolkata")
-        moments = page.eval_on_selector_all(
-            "time",
-            "all => all.map(one => [one.dateTime, one.title, one.closest('.facts') ?"
-            " one.nextElementSibling.textContent : ''])")
+        moments = [moment for path in (self.statement, self.statement + "/history")
+                   for moment in self.open(path, timezone_id="Asia/Kolkata").eval_on_selector_all(
+                       "time",
+                       "all => all.map(one => [one.dateTime, one.title, one.closest('.facts') ?"
+                       " one.nextElementSibling.textContent : ''])")]
         self.assertGreater(len(moments), 5)
         zone = datetime.timezone(datetime.timedelta(hours=5, minutes=30))
         for moment, title, shown in moments:
@@ -288,7 +288,7 @@ class ExplorerPageTests(RunningNetwork):
             page = self.open(f"/redemptions/{entry}")
             self.assertIn("from 1\u00a0January 2022 to 29\u00a0December 2022",
                           page.inner_text(".lead"))
-            boxes = page.evaluate("""
+            boxes = self.open(f"/redemptions/{entry}/history").evaluate("""
                 [...document.querySelectorAll("figure svg text")]
                     .filter(text => text.textContent.includes("·")).map(text => {
                         const box = text.getBBox();

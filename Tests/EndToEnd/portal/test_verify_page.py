@@ -573,8 +573,9 @@ class VerificationPageTests(RunningNetwork):
             for saved in page, reader.content().encode():
                 assert_verdict(saved, "good", language)
             assert_verdict(next(forgeries(page))[1], "invalid", language)
-        for saved in *saved_copies(page), without_checksum(page):
+        for saved in saved_copies(page):
             assert_verdict(saved, "good")
+        assert_verdict(without_checksum(page), "invalid")
         for name, forged in forgeries(page):
             assert_verdict(forged, "invalid", name)
         assert_verdict(edited(page, r"\d(\s+kW\b)", r"99\1"), "invalid", "a fact that only the checksum covers")

@@ -61,7 +61,7 @@ let samplePaths = [
     "/transactions/\(MemoryGateway.redemptionID)", "/transactions/\(MemoryGateway.pendingID)",
     "/entries/0", "/entries/2", "/entries/3", "/entries/5", "/entries/6", "/entries/7",
     "/redemptions", "/redemptions/6", "/find", "/devices", "/devices?owner=A2", "/accounts",
-    "/projects",
+    "/projects", "/redemptions/6/history",
     "/lots", "/lots?owner=A2&status=active", "/network", "/retirements",
     "/devices/D1/reads", "/devices/D1/reads?month=2021-11", "/devices?kind=rooftop&country=ind",
     "/accounts?status=suspended", "/transactions?action=trade",

@@ -96,9 +96,11 @@ struct PageContentTests {
                 "Office &amp; branches", "class=\"statement\"", "<svg class=\"code\"",
                 "<a href=\"http://localhost/redemptions/6\" ", "data-print hidden",
                 "drec provenance &#39;#6&#39; --proof statement.proof.json",
-                "drec verify statement.proof.json --genesis genesis.json", "flow-title",
+                "drec verify statement.proof.json --genesis genesis.json",
+                "href=\"/redemptions/6/history\"",
             ]
         ),
+        ("/redemptions/6/history", ["History of statement #6", "flow-title", "Ids for auditors"]),
         ("/transactions/\(MemoryGateway.pendingID)", ["Pending", "not yet made it"]),
         (
             "/lots?owner=A2&status=active",

@@ -1,3 +1,4 @@
+import LedgerSchema
 import Localization
 import Primitives
 import Testing
@@ -21,6 +22,22 @@ struct StatementRulesTests {
             let time = Timestamp(1_767_225_600 + month * 31 * 86_400 + month * 10)
             #expect(try fits(formats.moment(time), language.time(time)), "\(time)")
         }
+    }
+
+    @Test("The rules have the markets that pages use")
+    func markets() {
+        for country in Country.all.map(\.code.description) {
+            let market = StatementRules.all.markets.first { $0.contains(country) } ?? [country]
+            #expect(market == ClaimScope.market(of: country))
+        }
+    }
+
+    @Test("A bound fits exactly the numbers up to it", arguments: [1, 9, 10, 120, 1_000, 2_090])
+    func bounds(limit: UInt64) throws {
+        let formats = try #require(StatementRules.all.languages["en"])
+        let pattern = try TextPattern(whole: [formats.atMost(String(limit))])
+        let fitting = (1...UInt64(11_000)).filter { pattern.matches(String($0)) }
+        #expect(fitting == Array(1...limit))
     }
 
     @Test("A period fits its own days, and no others", arguments: ["en", "es", "fr"])

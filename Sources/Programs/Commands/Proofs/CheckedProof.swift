@@ -12,8 +12,7 @@ struct CheckedProof {
         let bytes: [UInt8] = SavedStatement.trimmed(file)
         report = ProofCheck.report(on: bytes, genesis: genesis, demands: demands)
         guard report.isInPage, let statement = report.statement else { return }
-        let founding: FoundingDocument = try .init(parsing: genesis)
-        switch try SavedStatement.check(bytes, against: statement, genesis: founding) {
+        switch try SavedStatement.check(bytes, against: statement, genesis: genesis) {
         case .difference(let reason): pageDifference = reason
         case .warning(let notice): pageWarning = notice
         case nil: break
@@ -42,8 +41,8 @@ struct CheckedProof {
             if report.isInPage {
                 Output.line(
                     """
-                    The statement shows these figures. Its names of accounts and details of \
-                    devices are not in the proof.
+                    The statement shows these figures. Its details of devices are not in the \
+                    proof, nor are the names in statements before version 0.13.0.
                     """)
             }
             let warning: String? = pageWarning.map { " But the statement warns: \($0)" }

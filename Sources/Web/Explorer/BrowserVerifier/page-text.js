@@ -53,6 +53,8 @@ export class PageText {
   scripts = [];
   language;
   statedChecksum;
+  /** The proof of the redeemer's account, in base64. */
+  accountProof;
   #open = [];
   #cells = [""];
   #inline = wholePattern(STATEMENT_RULES.inline);
@@ -71,10 +73,16 @@ export class PageText {
     return hex(await H(asBytes(this.lines.map(({ text }) => text).join("\n"))));
   }
 
+  /** The node's red notice of a fault. */
+  get warning() {
+    return this.lines.find(({ path }) => path.endsWith("/p.notice.bad"))?.text;
+  }
+
   #read([, type, script, slash, name, attributes, closing, text, stray]) {
     if (stray) throw quoting("it has the markup", stray);
     if (text) this.#cells.push(this.#cells.pop() + withoutEntities(text));
     if (type === "") this.scripts.push(script);
+    if (type === ' type="text/plain"') this.accountProof = script;
     if (!name) return;
     if (!slash) this.#start(name, attributes);
     const isShape = closing && ["path", "circle", "rect"].includes(name);

@@ -106,24 +106,42 @@ export async function runSteps(bytes, genesisBytes, demands) {
   return { ...run, steps };
 }
 
+/** @type {(run: {steps: object[]}) => boolean} */
+function hasPassed({ steps }) {
+  return steps.every(({ verdict }) => verdict === "holds" || verdict === "not asked");
+}
+
+/**
+ * The run of a proof that holds, or null.
+ * @type {(bytes: Uint8Array, genesisBytes: Uint8Array) => Promise<?object>}
+ */
+export async function provedRun(bytes, genesisBytes) {
+  const run = await runSteps(bytes, genesisBytes, { witnesses: 0, minimum: null });
+  return hasPassed(run) ? run : null;
+}
+
 /**
  * Checks a file with nothing but a genesis document.
  *
  * @param demands at least so many `witnesses`; `minimum`, a log of an earlier day, or null.
+ * @param onChecked gets the run, to compare it with today.
  */
 export async function checkProof(
-  bytes, genesisBytes, demands = { witnesses: 0, minimum: null },
+  bytes, genesisBytes, demands = { witnesses: 0, minimum: null }, onChecked = () => {},
 ) {
   const run = await runSteps(trimmedPage(bytes), genesisBytes, demands);
   const { steps } = run;
   const verdictOf = (step) => steps.find((line) => line.step === step).verdict;
-  const isProved = steps.every(({ verdict }) => verdict === "holds" || verdict === "not asked");
+  const isProved = hasPassed(run);
   const statement = isProved ? statementOf(run.replay) : null;
+  const statementIn = (other) =>
+    provedRun(other, genesisBytes).then((one) => one && statementOf(one.replay));
   const { difference = null, warning = null } =
-    isProved && run.isInPage ? await pageFindings(run, statement) : {};
+    isProved && run.isInPage ? await pageFindings(run, statement, statementIn) : {};
   const holds = isProved && difference === null
     && (!run.disclosure || await isRegistered(run.disclosure, run.replay));
   const isCurrent = verdictOf("state") === "holds";
+  onChecked(run);
   return {
     holds,
     inPage: run.isInPage === true,

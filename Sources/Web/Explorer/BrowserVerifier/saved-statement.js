@@ -1,11 +1,11 @@
 // Compares what a saved statement shows with what its proof says, as `SavedStatement.swift` does.
-import { H, Refused, asBytes, hex, need, textOf } from "./bytes.js";
-import { PageText, STATEMENT_RULES, collapsed, quoting, wholePattern } from "./page-text.js";
-import { filledPattern, literalPattern, rowValues, statementValues } from "./statement-values.js";
+import { H, Refused, asBytes, fromBase64, hex, need, textOf } from "./bytes.js";
+import { PageText, STATEMENT_RULES, quoting, wholePattern } from "./page-text.js";
+import { GENESIS_LIMIT } from "./proof-file.js";
+import { filledPattern, rowValues, statementValues } from "./statement-values.js";
+import { parseJSON } from "./strict-json.js";
 
 const RANGE_KINDS = ["row", "csv"];
-const SHOWN_AMOUNTS = /(?<![0-9A-Za-z#])([0-9]+(?:[ ,.][0-9]+)*) ?([kMG]?)Wh/g;
-const UNIT_WATT_HOURS = { "": 1, k: 1e3, M: 1e6, G: 1e9 };
 
 /**
  * A page without the byte order mark and the blank lines that editors put before it.
@@ -22,36 +22,17 @@ function linePattern(templates, values) {
   return wholePattern(templates.map((template) => filledPattern(template, values)));
 }
 
-/** Whether a line names more energy than was redeemed, apart from the redeemer's own words. */
-function exceedsTotal(line, formats, { statement, redemption }) {
-  // The history shows a freeze with all its energy, which may reach beyond these D-RECs.
-  if (statement.frozen.length > 0) return false;
-  // The last column of the history's table has its unit in the head.
-  let text = line.text + (line.path.endsWith("/details/div.scroll/table/tbody/tr") ? " Wh" : "");
-  for (const words of [redemption.purpose, redemption.beneficiary].map(collapsed)) {
-    if (words.match(SHOWN_AMOUNTS)) text = text.replace(new RegExp(literalPattern(words), "gu"), "");
-  }
-  return [...text.matchAll(SHOWN_AMOUNTS)].some(([, amount, unit]) => {
-    const parts = amount.split(formats.decimalMark, 2).map((part) => part.replace(/\D/g, ""));
-    const wattHours = Number(parts.join(".")) * UNIT_WATT_HOURS[unit];
-    return wattHours > Number(statement.kilowattHours) * 1000 + 0.5;
-  });
-}
-
 /** Refuses a line that fits no kind of its place. Rows of ranges are compared later. */
-function linesByKind(page, lines, formats, proved) {
-  const values = statementValues(formats, proved);
+function linesByKind(page, lines, values) {
   const patterns = new Map(Object.entries(lines).map(([kind, templates]) =>
     [kind, RANGE_KINDS.includes(kind) ? /^/ : linePattern(templates, values)]));
   const places = STATEMENT_RULES.places.map(
-    ({ path, kinds }) => ({ path: linePattern([path], STATEMENT_RULES), kinds }));
+    ({ path, kinds }) => ({ path: linePattern([path], values), kinds }));
   const found = new Map([...patterns.keys()].map((kind) => [kind, []]));
   for (const line of page.lines) {
     const kind = places.find(({ path }) => path.test(line.path))?.kinds
       .find((one) => patterns.get(one)?.test(line.text));
-    if (!kind || (kind !== "reading" && exceedsTotal(line, formats, proved))) {
-      throw quoting("it shows", line.text);
-    }
+    if (!kind) throw quoting("it shows", line.text);
     found.get(kind).push(line.text);
   }
   return found;
@@ -66,22 +47,40 @@ async function wordingOf(page) {
   const wording = STATEMENT_RULES.wordings.find(
     ({ language, scripts }) => language === page.language && scripts.includes(script));
   need(wording, "its scripts or its language are not those of a known statement");
-  return wording;
+  return { wording, script };
 }
 
-async function comparePage(page, proved) {
-  const wording = await wordingOf(page);
+/** @type {(page: PageText, genesisBytes: Uint8Array) => void} */
+function requireChecksum(page, genesisBytes) {
+  const parameters = parseJSON(genesisBytes, GENESIS_LIMIT).get("parameters");
+  const isNeeded = parameters instanceof Map
+    && parameters.get("rules") >= STATEMENT_RULES.checksumsFromRules;
+  need(!isNeeded || page.statedChecksum !== undefined, "its checksum was removed");
+}
+
+/** @type {(page: PageText, account: string, statementIn: Function) => Promise<string>} */
+async function provedName(page, account, statementIn) {
+  if (page.accountProof === undefined) return "";
+  const proved = (await statementIn(fromBase64(page.accountProof)))?.account;
+  need(proved?.id === account, "the proof of its redeemer's name does not hold");
+  return proved.legalName;
+}
+
+async function comparePage(wording, proved) {
+  const { page, statement } = proved;
   const formats = STATEMENT_RULES.languages[wording.language];
   const lines = { ...STATEMENT_RULES.lines, ...wording.lines };
-  const found = linesByKind(page, lines, formats, proved);
-  for (const kind of STATEMENT_RULES.required) {
-    need(found.get(kind).length === 1, `it does not show its ${kind} exactly once`);
+  const values = statementValues(formats, proved);
+  const found = linesByKind(page, lines, values);
+  for (const kind of Object.keys(STATEMENT_RULES.counts).filter((one) => found.has(one)).sort()) {
+    need(linePattern([STATEMENT_RULES.counts[kind]], values).test(found.get(kind).length),
+      `it does not show its ${kind} exactly once`);
   }
-  const { ranges } = proved.statement;
+  const { ranges } = statement;
   for (const kind of RANGE_KINDS) {
     const rows = found.get(kind);
-    const wrong = rows.find((row, at) =>
-      at < ranges.length && !linePattern(lines[kind], rowValues(formats, ranges[at])).test(row));
+    const wrong = rows.find((row, at) => at < ranges.length && !linePattern(
+      lines[kind], { ...values, ...rowValues(formats, statement, ranges[at]) }).test(row));
     if (wrong !== undefined) throw quoting("it shows", wrong);
     need(rows.length === ranges.length, "it does not list each range of D-RECs exactly once");
   }
@@ -93,19 +92,25 @@ async function comparePage(page, proved) {
 /**
  * The first difference between a page and its proof, or else the node's notice of a fault, such as
  * a suspension, which no proof shows.
- * @type {(run: object, statement: object) => Promise<{difference?: string, warning?: string}>}
+ * @param {object} run
+ * @param {object} statement
+ * @param {(proof: Uint8Array) => Promise<?object>} statementIn checks another proof of the network
+ * @returns {Promise<{difference?: string, warning?: string}>}
  */
-export async function pageFindings({ bytes, replay, genesis }, statement) {
+export async function pageFindings(run, statement, statementIn) {
+  const { bytes, replay, genesis, genesisBytes } = run;
   try {
     const page = new PageText(textOf(bytes));
     const redemption = statement.redemptions.find(({ entry }) =>
       statement.subject.kind === "redemption" && statement.subject.id === `#${entry}`);
     need(redemption, "its proof is not that of a redemption");
-    await comparePage(page, {
-      statement, redemption, readings: replay.sources, network: genesis.name,
-      genesis: hex(genesis.network),
+    const { wording, script } = await wordingOf(page);
+    requireChecksum(page, genesisBytes);
+    await comparePage(wording, {
+      statement, redemption, readings: replay.sources, network: genesis.name, page, script,
+      genesis: hex(genesis.network), name: await provedName(page, redemption.account, statementIn),
     });
-    return { warning: page.lines.find(({ path }) => path.endsWith("/p.notice.bad"))?.text };
+    return { warning: page.warning };
   } catch (error) {
     if (error instanceof Refused) return { difference: error.message };
     throw error;

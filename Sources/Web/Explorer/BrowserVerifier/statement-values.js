@@ -1,6 +1,6 @@
 // The patterns that a proof gives to the placeholders of a saved statement's lines. A fact that
 // the proof's version or depth omits gets a pattern that any value fits.
-import { collapsed } from "./page-text.js";
+import { STATEMENT_RULES, collapsed } from "./page-text.js";
 import { timeText } from "./statement.js";
 import { FAULTS } from "./verified.js";
 
@@ -29,6 +29,21 @@ export function literalPattern(text) {
 /** @type {(formats: object, value: bigint | number | string) => string} */
 function numberPattern(formats, value) {
   return String(value).replace(/\B(?=(\d{3})+$)/g, formats.groupMark);
+}
+
+/**
+ * Any number up to the one with these digits.
+ * @type {(formats: object, number: string) => string}
+ */
+function atMostPattern(formats, number) {
+  const digits = [...number];
+  const any = (length) => Array(length).fill("[0-9]");
+  const smaller = digits.flatMap((digit, at) => (digit === "0" ? []
+    : [[...digits.slice(0, at), `[0-${digit - 1}]`, ...any(digits.length - at - 1)]]));
+  const grouped = (form) => form.map((digit, at) =>
+    (at > 0 && (form.length - at) % 3 === 0 ? formats.groupMark + digit : digit)).join("");
+  const shorter = digits.slice(1).map((_, at) => any(at + 1));
+  return [digits, ...shorter, ...smaller].map(grouped).join("|");
 }
 
 /** @type {(formats: object, value: bigint) => string} */
@@ -100,10 +115,14 @@ function generatedPattern(formats, sources) {
     .join("|");
 }
 
-/** @type {(range: string) => {project: string, vintage: string, size: bigint}} */
+/**
+ * For a range of D-RECs or of EACs.
+ * @type {(range: string) => {project: string, vintage: string, first: bigint, size: bigint}}
+ */
 function rangeFacts(range) {
   const [project, vintage, first, last = first] = range.match(/\d+/g);
-  return { project: `P${project}`, vintage, size: BigInt(last) - BigInt(first) + 1n };
+  const size = BigInt(last) - BigInt(first) + 1n;
+  return { project: `P${project}`, vintage, first: BigInt(first), size };
 }
 
 /** @type {(formats: object, statement: object) => Record<string, string>} */
@@ -133,18 +152,65 @@ function projectValues(formats, { ranges, projects }) {
   };
 }
 
-/** @type {(formats: object, range: string) => Record<string, string>} */
-export function rowValues(formats, range) {
-  const { vintage, size } = rangeFacts(range);
-  const count = numberPattern(formats, size);
-  return { range: literalPattern(range), count, digits: size, vintage };
+/**
+ * The cell with the registry's numbers, which also has names that the proof lacks.
+ * @type {(formats: object, statement: object, range: object) => string}
+ */
+function serialsPattern(formats, { depth, certificates, registryRetirements }, range) {
+  if (["holdings", "totals"].includes(depth)) return "(?:\\t[^\\t]*)?";
+  const [first, last] = [range.first, range.first + range.size - 1n].map((n) => (n + 999n) / 1000n);
+  const needed = certificates.filter(({ issued }) => issued).flatMap((one) => {
+    const run = rangeFacts(one.range);
+    const end = run.first + run.size - 1n;
+    const shared = [first > run.first ? first : run.first, last < end ? last : end];
+    const meets = run.project === range.project && run.vintage === range.vintage
+      && shared[0] <= shared[1];
+    return meets ? shared.map((eac) => BigInt(one.number) + eac - run.first) : [];
+  }).map((number) => `(?<![0-9])${number}(?![0-9])`);
+  if (needed.length === 0) return "";
+  if (registryRetirements.length === 0) needed.push(formats.unretired);
+  return `\\t${needed.map((one) => `(?=.*${one})`).join("")}[^\\t]*`;
+}
+
+/** @type {(formats: object, statement: object, text: string) => Record<string, string>} */
+export function rowValues(formats, statement, text) {
+  const range = rangeFacts(text);
+  return {
+    range: literalPattern(text), count: numberPattern(formats, range.size), digits: range.size,
+    vintage: range.vintage, serials: serialsPattern(formats, statement, range),
+  };
 }
 
 /**
- * @type {(formats: object, proved: {statement: object, redemption: object, readings: object[],
- *   network: string, genesis: string}) => Record<string, string>}
+ * Whether energy is from outside the market and the period of its use; null if unknown.
+ * @type {(statement: object, redemption: object, sources: object[]) => Record<string, ?boolean>}
  */
-export function statementValues(formats, { statement, redemption, readings, network, genesis }) {
+function scopeFacts({ ranges, projects }, { location, start, end }, sources) {
+  const all = ranges.map(rangeFacts);
+  const known = new Map(projects.map((one) => [one.id, one.country]));
+  const market = STATEMENT_RULES.markets.find((one) => one.includes(location)) ?? [location];
+  const first = calendarDay(secondsOfTime(start)).year;
+  const last = Math.max(first, calendarDay(secondsOfTime(end) - 1n).year);
+  const isAttested = projects.some((one) => one.attested);
+  // Attested D-RECs can have later energy, whose year near New Year depends on the time zone.
+  const isLater = sources.some((one) => calendarDay(one.start - 14n * 3600n).year > last);
+  return {
+    OutsideMarket: all.every(({ project }) => known.has(project))
+      ? all.some(({ project }) => !market.includes(known.get(project))) : null,
+    OutsidePeriod: all.some(({ vintage }) => vintage < first || vintage > last)
+      || (isAttested && (isLater || null)),
+  };
+}
+
+/**
+ * @param {object} formats
+ * @param {{statement: object, redemption: object, readings: object[], network: string,
+ *   genesis: string, page: object, script: string, name: string}} proved `name` is the redeemer's
+ *   legal name, and empty unless the page proves it.
+ * @returns {Record<string, string>}
+ */
+export function statementValues(formats, proved) {
+  const { statement, redemption, readings, network, genesis, page, script, name } = proved;
   const { entry, account, beneficiary, purpose, location, start, end } = redemption;
   // A node lists other readings than the proof if some were frozen, withdrawn or replaced.
   const isChanged = FAULTS.includes(statement.standing) || statement.refills.length > 0
@@ -152,7 +218,13 @@ export function statementValues(formats, { statement, redemption, readings, netw
   const sources = isChanged ? [] : readings;
   const redeemed = statement.steps.find((step) => step.entry === entry)?.time;
   const kind = /^(Contribution|Electricity consumption) claim:[0-9a-f]{64}$/.exec(purpose)?.[1];
+  const isCurrent = page.statedChecksum !== undefined;
   const values = {
+    name: isCurrent ? literalPattern(name) || "(?!)" : ".+",
+    agent: isCurrent ? literalPattern(name) || account : ".+",
+    mostKWh: atMostPattern(formats, `${statement.kilowattHours}`),
+    mostWh: atMostPattern(formats, `${statement.kilowattHours}000`),
+    decimalMark: literalPattern(formats.decimalMark),
     entry, account, genesis, beneficiary: literalPattern(beneficiary),
     purpose: literalPattern(purpose) + (kind ? `|${formats.claimPurposes[kind]}` : ""),
     location: countryPattern(formats, location), network: literalPattern(network),
@@ -165,5 +237,22 @@ export function statementValues(formats, { statement, redemption, readings, netw
     generated: generatedPattern(formats, sources), ...projectValues(formats, statement),
     device: [...new Set(sources.map((one) => `D${one.device}`))].join("|") || "D[0-9]+",
   };
-  return Object.fromEntries(Object.entries(values).map(([name, one]) => [name, `(?:${one})`]));
+  // The conditions under which a sentence may appear or be left out; null if the proof cannot tell.
+  const conditions = {
+    Current: isCurrent, Release10: !isCurrent && script === STATEMENT_RULES.release10Script,
+    Faulty: FAULTS.includes(statement.standing) || page.warning !== undefined,
+    Self: isCurrent ? name.normalize() === beneficiary.normalize() : null,
+    Contribution: kind === "Contribution", ...scopeFacts(statement, redemption, sources),
+    Estimated: statement.standingParts.some(({ notes }) => notes.includes("estimated")),
+    Refilled: statement.refills.length > 0, Sourced: sources.length > 0,
+  };
+  for (const [condition, isTrue] of Object.entries(conditions)) {
+    values[`is${condition}`] = isTrue === false ? "(?!)" : "";
+    values[`not${condition}`] = isTrue === true ? "(?!)" : "";
+  }
+  for (const key of Object.keys(values)) values[key] = `(?:${values[key]})`;
+  for (const [term, pattern] of Object.entries(STATEMENT_RULES.terms)) {
+    values[term] = `(?:${filledPattern(pattern, values)})`;
+  }
+  return values;
 }

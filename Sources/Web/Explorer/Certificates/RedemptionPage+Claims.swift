@@ -38,13 +38,4 @@ extension RedemptionPage {
         guard record.readings.count > 1 else { return .code(id.hex) }
         return tr("{id}, and others on the web page", ["id": HTML.code(id.hex)])
     }
-
-    func claimIDs(_ record: RedemptionRecord, in countries: [String]) -> HTML {
-        guard record.readings.count > 1, let first = record.ranges.first else { return .empty }
-        let table: ClaimTable = .init(
-            readings: record.readings, network: gateway.network.hash, countries: countries)
-        let ids: HTML = table.list(all: "/v1/drecs/\(first)/provenance")
-        let summary: HTML = tr("Ids for auditors")
-        return "<details class=\"card screen\"><summary>\(summary)</summary>\(ids)</details>"
-    }
 }

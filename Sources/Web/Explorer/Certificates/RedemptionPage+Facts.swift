@@ -10,7 +10,7 @@ import Wire
 extension RedemptionPage {
     func facts(
         _ record: RedemptionRecord, _ generation: GenerationSummary, _ countries: [String],
-        _ names: inout AccountNames
+        _ name: String
     ) async throws -> HTML {
         let value = record.value
         var generated = generation.period.map {
@@ -20,9 +20,8 @@ extension RedemptionPage {
             generated = generated.map { tr("{days}, without frozen energy", ["days": $0]) }
         }
         if !generation.isComplete { generated = tr("Before the history that this node holds") }
-        let account = AccountID(value.account)
-        var redeemer = try await names.link(account)
-        if try await names.name(account) != value.beneficiary {
+        var redeemer = HTML.link(AccountID(value.account), named: name)
+        if name != value.beneficiary {
             redeemer = tr(
                 "{account}, on behalf of {beneficiary}",
                 ["account": redeemer, "beneficiary": HTML(user: value.beneficiary)])
@@ -102,19 +101,6 @@ extension RedemptionPage {
             lines.append(tr("Devices of older readings are not known here"))
         }
         return lines
-    }
-
-    /// The devices that do not fit on the sheet.
-    func allDevices(_ generation: GenerationSummary) -> HTML {
-        let rest = DeviceRanges(generation.devices.dropFirst(RedemptionPage.shownDevices))
-        guard rest.runs.count > RedemptionPage.shownRuns else { return .empty }
-        let all = DeviceRanges(generation.devices)
-        let summary = tr("All {total} devices", ["total": all.count])
-        return """
-            <details class="card screen"><summary>\(summary)</summary>
-            <p>\(all.text)</p></details>
-
-            """
     }
 
     /// The columns for registries' numbers and for faults appear only if a range has any.

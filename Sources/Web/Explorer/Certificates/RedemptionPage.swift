@@ -10,14 +10,14 @@ import Verifier
 import Wire
 
 /// A redemption statement, to show and to print on one sheet.
+///
+/// Verifiers compare a saved copy with its proof, so text that no proof has belongs on
+/// ``RedemptionHistory``.
 struct RedemptionPage: Sendable {
-    /// Ranges whose history is drawn below the statement; beyond, their own pages have it.
-    private static let maximumRanges = 16
-
     /// Devices that are described one by one.
     static let shownDevices = 3
 
-    /// Runs of further devices that fit on the sheet; beyond, they are listed below it.
+    /// Runs of further devices that fit on the sheet; beyond, its history lists them.
     static let shownRuns = 24
 
     /// A row of the ranges takes as much of a sheet as a line of text.
@@ -29,38 +29,45 @@ struct RedemptionPage: Sendable {
     func page(_ asked: PageRequest) async throws -> Page {
         let entry = try asked.entry(Phrase("Enter a statement’s number, such as 12."))
         let title = Phrase("Redemption statement {number}", ["number": entry.description])
-        guard let record = try await gateway.statement(entry) else {
+        guard var record = try await gateway.statement(entry) else {
             return Notices.notFound(
                 title, hint: .paragraph(tr("See <a>all statements</a>.", link: "/redemptions")))
         }
-        var names = AccountNames(gateway)
         let ranges = record.ranges
         let generation = try await gateway.generation(of: ranges)
         let countries = try await gateway.countries(of: ranges)
-        let proof = await proof(entry)
+        let proofs: StatementProofs? = await .init(of: record, gateway)
+        let account: AccountID = .init(record.value.account)
+        var name: String = try await gateway.account(account)?.value.legalName ?? ""
+        if let proofs {
+            name = proofs.name
+            let agent: String = name.isEmpty ? account.description : name
+            record.agent = name == record.value.beneficiary ? nil : agent
+        }
         let path = "/redemptions/\(entry.rawValue)"
         let address = site.address(askedAt: asked.host)
         let derived =
-            generation.isEstimated
+            generation.isEstimated || proofs?.hasPayments == true
             ? tr("They include energy derived from payments.")
             : generation.isComplete
                 ? .empty : tr("This page could not check whether all of their energy was measured.")
         let note = HTML.note(
             RedemptionPage.finality, derived,
             address == nil ? .empty : tr("Anybody can check that, at the address above."))
+        let history: HTML = .link(path + "/history", tr("History, devices and ids for auditors"))
         return Page(
             title: title,
             body: """
-                <article class="statement\(try await density(record, generation, &names))">
+                <article class="statement\(density(record, generation, name))">
                 \(HTML.suspensions(record.parts(with: generation)))\
                 \(HTML.warning(record.parts))\
                 \(Self.restatements([record]))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, generation, countries)))\
-                \(try await facts(record, generation, countries, &names))\
+                \(try await facts(record, generation, countries, name))\
                 \(try await rangeTable(record, generation))
-                \(note)\(proof)</article>
-                \(downloads(record))\(allDevices(generation))\(claimIDs(record, in: countries))
-                \(try await history(of: ranges, entry, &names))
+                \(note)\(proofs?.html ?? .empty)</article>
+                \(downloads(record))<p class="note screen">\(history)</p>
+
                 """,
             json: "/v1\(path)", path: path,
             commands: [
@@ -69,22 +76,7 @@ struct RedemptionPage: Sendable {
             ],
             // The proof is as of the node's last block. Without one the page is revalidated each
             // time, since its energy may be frozen later.
-            lifetime: proof.isEmpty ? .numbered : .live, hasProof: !proof.isEmpty)
-    }
-
-    /// The statement's own proof, for whoever saves the page; nothing where there is none now.
-    private func proof(_ entry: LogIndex) async -> HTML {
-        guard
-            let file = try? await gateway.proof(of: .redemption(entry), goingOnFrom: nil),
-            let proof = EmbeddedProof(file)
-        else { return .empty }
-        let note = tr(
-            """
-            This page contains its proof. Once saved, it can be checked offline: drop it on a \
-            <a>verification page</a>, or give it to {command}.
-            """,
-            ["command": HTML.code("drec verify")], link: VerifierPage.path)
-        return "<p class=\"note screen\">\(note)</p>\n\(HTML(proof))\n"
+            lifetime: proofs == nil ? .numbered : .live, hasProof: proofs != nil)
     }
 
     // MARK: Parts
@@ -100,14 +92,13 @@ struct RedemptionPage: Sendable {
 
     /// On paper, how small a statement is: one with long texts or many ranges is on one sheet too.
     private func density(
-        _ record: RedemptionRecord, _ generation: GenerationSummary, _ names: inout AccountNames
-    ) async throws -> HTML {
+        _ record: RedemptionRecord, _ generation: GenerationSummary, _ name: String
+    ) -> HTML {
         let (value, ranges) = (record.value, record.ranges)
         let extraLines =
             3 * record.parts.faults.amounts.count + generation.certificates.count
             + 3 * record.restatements.count
             + min(DeviceRanges(generation.devices).runs.count, RedemptionPage.shownRuns) / 6
-        let name = try await names.name(AccountID(value.account))
         // What stands in the sentence as well counts twice.
         let texts =
             [name, name, value.beneficiary, value.purpose]
@@ -192,33 +183,6 @@ struct RedemptionPage: Sendable {
             <a href="/v1/redemptions/\(number)" download="redemption-\(number).json">JSON</a> ·
             \(file.link("CSV"))
             \(RedemptionPage.printButton)</p>
-
-            """
-    }
-
-    private func history(
-        of ranges: [DRECRange], _ entry: LogIndex, _ names: inout AccountNames
-    ) async throws -> HTML {
-        guard ranges.count <= RedemptionPage.maximumRanges else {
-            return "<p class=\"note screen\">\(tr("Each range above links to its history."))</p>\n"
-        }
-        var origins: [ProvenanceRecord] = []
-        for range in ranges {
-            if let record = try await gateway.provenance(of: range) { origins.append(record) }
-        }
-        let timeline = try await Timeline(origins).list(names: &names)
-        guard !timeline.isEmpty else { return .empty }
-        let picture = try await LineageDiagram.figure(
-            of: origins,
-            title: tr(
-                "Where the energy of statement {number} came from and went",
-                ["number": entry.description]), names: &names)
-        return """
-            <div class="screen">
-            \(HTML.section(tr("History"), timeline))\
-            <details class="card">\
-            <summary>\(tr("Where each watt-hour came from and went"))</summary>
-            \(picture)</details></div>
 
             """
     }

@@ -47,6 +47,8 @@ struct PageText {
     private(set) var scripts: [String] = []
     private(set) var language: String?
     private(set) var statedChecksum: String?
+    /// The proof of the redeemer's account, in base64.
+    private(set) var accountProof: String?
     private var open: [Element] = []
     private var cells: [String] = [""]
     private let inline: TextPattern
@@ -72,6 +74,9 @@ struct PageText {
         Digest.sha256(Array(lines.map(\.text).joined(separator: "\n").utf8)).hex
     }
 
+    /// The node's red notice of a fault.
+    var warning: String? { lines.first { $0.path.hasSuffix("/p.notice.bad") }?.text }
+
     /// Text with single spaces between its words.
     static func collapsed(_ text: String) -> String {
         text.unicodeScalars.split(whereSeparator: spaces.contains).map { String($0) }
@@ -84,6 +89,7 @@ struct PageText {
         if groups[1] == "", let script = groups[2] {
             scripts.append(Digest.sha256(Array(script.utf8)).hex)
         }
+        if groups[1] == " type=\"text/plain\"" { accountProof = groups[2] }
         guard let name = groups[4] else { return }
         guard groups[3] == "" else { return try end(name) }
         try start(name, attributes: groups[5] ?? "")

@@ -4,8 +4,8 @@ package import Verifier
 
 /// Compares what a saved statement shows with what its embedded proof says.
 ///
-/// Every element and every line must fit ``StatementRules``. A proof has no names of accounts and
-/// no details of devices, so a checksum of the whole text shows edits to those.
+/// Every element and every line must fit ``StatementRules``. A proof has no details of devices, so
+/// a checksum of the whole text shows edits to those.
 package struct SavedStatement {
     /// The result of a check that found something.
     package enum Finding {
@@ -17,6 +17,7 @@ package struct SavedStatement {
 
     private let page: PageText
     private let values: StatementValues
+    private let placeholders: [String: String]
     private let lines: [String: [String]]
     private let rules: StatementRules = .all
 
@@ -30,13 +31,12 @@ package struct SavedStatement {
     }
 
     package static func check(
-        _ bytes: [UInt8], against statement: ProofStatement, genesis: FoundingDocument
+        _ bytes: [UInt8], against statement: ProofStatement, genesis: [UInt8]
     ) throws -> Finding? {
         do {
             let page: PageText = try .init(bytes)
             try SavedStatement(page, statement, genesis).compare()
-            let warning: PageText.Line? = page.lines.first { $0.path.hasSuffix("/p.notice.bad") }
-            return warning.map { .warning($0.text) }
+            return page.warning.map(Finding.warning)
         } catch let difference as PageDifference {
             return .difference(difference.reason)
         }
@@ -51,8 +51,14 @@ package struct SavedStatement {
         return document[..<end.lowerBound] + Array(element.utf8) + document[end.lowerBound...]
     }
 
-    private init(_ page: PageText, _ statement: ProofStatement, _ genesis: FoundingDocument) throws
-    {
+    /// The legal name that an account's proof shows; nil unless that proof holds.
+    static func name(of id: AccountID, provedBy proof: [UInt8], genesis: [UInt8]) -> String? {
+        let account: ProofStatement.Account? =
+            ProofCheck.report(on: proof, genesis: genesis).statement?.account
+        return account?.id == id ? account?.legalName : nil
+    }
+
+    private init(_ page: PageText, _ statement: ProofStatement, _ genesis: [UInt8]) throws {
         guard case .redemption(let entry) = statement.subject,
             let redemption = statement.redemptions.first(where: { $0.entry == entry })
         else { throw PageDifference("its proof is not that of a redemption") }
@@ -67,15 +73,31 @@ package struct SavedStatement {
         guard let wording, let formats = rules.languages[wording.language] else {
             throw PageDifference("its scripts or its language are not those of a known statement")
         }
+        let founding: CanonicalJSON = try .init(parsing: genesis, limit: FoundingDocument.byteLimit)
+        if case .integer(let first)? = founding.object?["parameters"]?.object?["rules"],
+            first >= rules.checksumsFromRules, page.statedChecksum == nil
+        {
+            throw PageDifference("its checksum was removed")
+        }
+        let name: String? = try page.accountProof.map { text in
+            let proof: [UInt8] = Array(Data(base64Encoded: text) ?? Data())
+            guard let name = Self.name(of: redemption.account, provedBy: proof, genesis: genesis)
+            else { throw PageDifference("the proof of its redeemer's name does not hold") }
+            return name
+        }
         self.page = page
         lines = rules.lines.merging(wording.lines) { _, own in own }
         values = StatementValues(
-            statement: statement, redemption: redemption, genesis: genesis, formats: formats)
+            statement: statement, redemption: redemption,
+            genesis: try FoundingDocument(parsing: genesis), formats: formats, page: page,
+            name: name ?? "")
+        placeholders = values.all
     }
 
     private func compare() throws {
         let found: [String: [String]] = try linesByKind()
-        if let kind = rules.required.first(where: { found[$0]?.count != 1 }) {
+        for (kind, count) in rules.counts.sorted(by: { $0.key < $1.key })
+        where try lines[kind] != nil && !pattern([count]).matches("\(found[kind]?.count ?? 0)") {
             throw PageDifference("it does not show its \(kind) exactly once")
         }
         for kind in ["row", "csv"] { try compareRanges(found[kind] ?? [], kind) }
@@ -86,20 +108,16 @@ package struct SavedStatement {
 
     /// Refuses a line that fits no kind of its place. Rows are left to ``compareRanges(_:_:)``.
     private func linesByKind() throws -> [String: [String]] {
-        let all: [String: String] = values.all
         let anyRow: [String: [String]] = ["row": [".*"], "csv": [".*"]]
         let patterns: [String: TextPattern] = try lines.merging(anyRow) { _, row in row }
-            .mapValues { try pattern($0, all) }
+            .mapValues { try pattern($0) }
         let places: [(path: TextPattern, kinds: [String])] = try rules.places.map {
-            (try pattern([$0.path], ["sheet": rules.sheet]), $0.kinds)
+            (try pattern([$0.path]), $0.kinds)
         }
-        let amounts: TextPattern = try .init(
-            "(?<![0-9A-Za-z#])([0-9]+(?:[ ,.][0-9]+)*) ?([kMG]?)Wh")
         var found: [String: [String]] = [:]
         for line in page.lines {
             let kinds: [String] = places.first { $0.path.matches(line.path) }?.kinds ?? []
-            guard let kind = kinds.first(where: { patterns[$0]?.matches(line.text) == true }),
-                try kind == "reading" || !exceedsTotal(line, amounts)
+            guard let kind = kinds.first(where: { patterns[$0]?.matches(line.text) == true })
             else { throw PageDifference("it shows", quoting: line.text) }
             found[kind, default: []].append(line.text)
         }
@@ -117,32 +135,9 @@ package struct SavedStatement {
         }
     }
 
-    /// Whether a line names more energy than was redeemed, apart from the redeemer's own words.
-    private func exceedsTotal(_ line: PageText.Line, _ amounts: TextPattern) throws -> Bool {
-        // The history shows a freeze with all its energy, which may reach beyond these D-RECs.
-        guard values.statement.frozen.isEmpty else { return false }
-        // The last column of the history's table has its unit in the head.
-        let isFlow: Bool = line.path.hasSuffix("/details/div.scroll/table/tbody/tr")
-        var text: String = line.text + (isFlow ? " Wh" : "")
-        for words in [values.redemption.purpose, values.redemption.beneficiary]
-        where amounts.matches(PageText.collapsed(words)) {
-            text = try TextPattern(StatementRules.Formats.literal(words)).removing(from: text)
-        }
-        let units: [String?: Double] = ["": 1, "k": 1e3, "M": 1e6, "G": 1e9]
-        let total: Double = Double(values.statement.kilowattHours) * 1_000
-        var isExceeded: Bool = false
-        try amounts.forEachMatch(in: text) { groups in
-            let parts: [String] = (groups[1] ?? "").components(
-                separatedBy: values.formats.decimalMark)
-            let digits: String = parts.prefix(2).map { $0.filter(\.isNumber) }.joined(
-                separator: ".")
-            let wattHours: Double = (Double(digits) ?? .infinity) * units[groups[2], default: 1]
-            if wattHours > total + 0.5 { isExceeded = true }
-        }
-        return isExceeded
-    }
-
-    private func pattern(_ templates: [String], _ values: [String: String]) throws -> TextPattern {
-        try TextPattern(whole: templates.map { StatementRules.Formats.filled($0, values) })
+    private func pattern(_ templates: [String], _ row: [String: String] = [:]) throws -> TextPattern
+    {
+        let values: [String: String] = placeholders.merging(row) { _, own in own }
+        return try TextPattern(whole: templates.map { StatementRules.Formats.filled($0, values) })
     }
 }

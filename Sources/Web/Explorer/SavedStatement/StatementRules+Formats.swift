@@ -25,6 +25,21 @@ extension StatementRules.Formats {
         return number(value / 1_000) + groupMark + String(String(1_000 + value % 1_000).dropFirst())
     }
 
+    /// Any number up to the one with these digits.
+    func atMost(_ number: String) -> String {
+        let digits: [String] = number.map(String.init)
+        func any(_ count: Int) -> [String] { Array(repeating: "[0-9]", count: count) }
+        var forms: [[String]] = [digits] + (1..<digits.count).map(any)
+        for (index, digit) in number.compactMap(\.wholeNumberValue).enumerated() where digit > 0 {
+            forms.append(digits[..<index] + ["[0-\(digit - 1)]"] + any(digits.count - index - 1))
+        }
+        return forms.map { form in
+            form.enumerated().map {
+                $0 > 0 && (form.count - $0).isMultiple(of: 3) ? groupMark + $1 : $1
+            }.joined()
+        }.joined(separator: "|")
+    }
+
     func thousandths(_ value: UInt64) -> String {
         let fraction: Substring? = value.thousandth.split(separator: ".").dropFirst().first
         return number(value / 1_000) + (fraction.map { Self.literal(decimalMark) + $0 } ?? "")

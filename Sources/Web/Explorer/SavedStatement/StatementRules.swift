@@ -26,6 +26,8 @@ struct StatementRules: Decodable, Sendable {
         let months: [String]
         let periods: [String: String]
         let shortDay: String
+        /// The state of a registry's certificate without a retirement.
+        let unretired: String
         let claimPurposes: [String: String]
         /// The label and the explanation of each grade.
         let grades: [String: [String]]
@@ -36,9 +38,15 @@ struct StatementRules: Decodable, Sendable {
     let markup: [String]
     let inline: [String]
     let cells: [String]
-    let sheet: String
+    /// Patterns that several rules share.
+    let terms: [String: String]
     let places: [Place]
-    let required: [String]
+    /// The pattern for the number of lines of a kind.
+    let counts: [String: String]
+    let release10Script: String
+    /// No release without checksums can run a network that was founded under these rules.
+    let checksumsFromRules: Int64
+    let markets: [Set<String>]
     let lines: [String: [String]]
     let wordings: [Wording]
     let languages: [String: Formats]

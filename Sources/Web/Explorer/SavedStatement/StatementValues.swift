@@ -15,11 +15,15 @@ struct StatementValues {
     let redemption: ProofStatement.Redemption
     let genesis: FoundingDocument
     let formats: StatementRules.Formats
+    let page: PageText
+    /// The redeemer's legal name; empty unless the page proves it.
+    let name: String
 
     var all: [String: String] {
         let last: Timestamp = .init(max(redemption.end.rawValue, 1) - 1)
         let redeemed: Timestamp? = statement.steps.first { $0.entry == redemption.entry }?.time
-        let values: [String: String] = [
+        let provedName: String? = name.isEmpty ? nil : Formats.literal(name)
+        var values: [String: String] = [
             "entry": String(redemption.entry.rawValue), "account": redemption.account.description,
             "beneficiary": Formats.literal(redemption.beneficiary), "purpose": purpose,
             "location": formats.country(redemption.location),
@@ -30,16 +34,81 @@ struct StatementValues {
             "MWh": formats.thousandths(statement.kilowattHours),
             "origins": origins, "years": years, "grade": grade, "generated": generated,
             "device": device, "network": Formats.literal(genesis.name),
-            "genesis": genesis.network.hex,
+            "genesis": genesis.network.hex, "decimalMark": Formats.literal(formats.decimalMark),
+            "name": isCurrent ? provedName ?? "(?!)" : ".+",
+            "agent": isCurrent ? provedName ?? redemption.account.description : ".+",
+            "mostKWh": formats.atMost("\(statement.kilowattHours)"),
+            "mostWh": formats.atMost("\(statement.kilowattHours)000"),
         ]
-        return values.mapValues { "(?:\($0))" }
+        for (fact, isTrue) in facts {
+            values["is" + fact] = isTrue == false ? "(?!)" : ""
+            values["not" + fact] = isTrue == true ? "(?!)" : ""
+        }
+        values = values.mapValues { "(?:\($0))" }
+        let terms: [String: String] = StatementRules.all.terms.mapValues {
+            "(?:\(Formats.filled($0, values)))"
+        }
+        return values.merging(terms) { own, _ in own }
     }
 
     func row(of range: DRECRange) -> [String: String] {
         [
             "range": Formats.literal(range.description), "count": formats.number(range.count),
             "digits": String(range.count), "vintage": String(range.series.vintage),
+            "serials": serials(of: range),
         ]
+    }
+
+    private var isCurrent: Bool { page.statedChecksum != nil }
+
+    /// The conditions under which a sentence may appear or be left out; nil if the proof cannot tell.
+    private var facts: [String: Bool?] {
+        let isEstimated: Bool = statement.standing.contains { $0.notes.contains(.estimated) }
+        return [
+            "Current": isCurrent,
+            "Release10": !isCurrent && page.scripts == [StatementRules.all.release10Script],
+            "Faulty": statement.worst?.verdict.isFault == true || page.warning != nil,
+            "Self": isCurrent ? name == redemption.beneficiary : nil,
+            "Contribution": ClaimFile.isContribution(redemption.purpose),
+            "OutsideMarket": isOutsideMarket, "OutsidePeriod": isOutsidePeriod,
+            "Estimated": isEstimated, "Refilled": !statement.refills.isEmpty,
+            "Sourced": !sources.isEmpty,
+        ]
+    }
+
+    private var isOutsideMarket: Bool? {
+        let market: Set<String> =
+            StatementRules.all.markets.first { $0.contains(redemption.location) }
+            ?? [redemption.location]
+        return projects.map { !market.isSuperset(of: $0.map(\.country)) }
+    }
+
+    private var isOutsidePeriod: Bool? {
+        let last: Timestamp = .init(max(redemption.end.rawValue, 1) - 1)
+        let first: Int = CivilDay(redemption.start).year
+        let period: ClosedRange<Int> = first...max(first, CivilDay(last).year)
+        if statement.ranges.contains(where: { !period.contains(Int($0.series.vintage)) }) {
+            return true
+        }
+        guard statement.projects.contains(where: \.isAttested) else { return false }
+        // Attested D-RECs can have later energy, whose year near New Year depends on the time zone.
+        let latest: UInt64 = sources.map(\.start.rawValue).max() ?? 0
+        let year: Int = CivilDay(Timestamp(latest - min(latest, 14 * Self.hour))).year
+        return year > period.upperBound ? true : nil
+    }
+
+    /// The cell with the registry's numbers, which also has names that the proof lacks.
+    private func serials(of range: DRECRange) -> String {
+        guard statement.depth.hasHistory else { return "(?:\\t[^\\t]*)?" }
+        var needed: [String] = statement.certificates.filter { $0.issued != nil }.flatMap { one in
+            (range.intersection(one.run.range).map { [$0.first, $0.last] } ?? []).map { serial in
+                let place: UInt64 = serial.rawValue - one.run.range.first.rawValue
+                return "(?<![0-9])\(one.number &+ place / WattHours.drecsPerEAC)(?![0-9])"
+            }
+        }
+        guard !needed.isEmpty else { return "" }
+        if statement.registryRetirements.isEmpty { needed.append(formats.unretired) }
+        return "\\t" + needed.map { "(?=.*\($0))" }.joined() + "[^\\t]*"
     }
 
     private var purpose: String {

@@ -17,11 +17,6 @@ struct TextPattern: Sendable {
         expression.firstMatch(in: text, range: NSRange(0..<text.utf16.count)) != nil
     }
 
-    func removing(from text: String) -> String {
-        expression.stringByReplacingMatches(
-            in: text, range: NSRange(0..<text.utf16.count), withTemplate: "")
-    }
-
     /// Passes the groups of each match to `body`. Group 0 is the match.
     func forEachMatch(in text: String, _ body: ([String?]) throws -> Void) throws {
         let units: [UInt16] = Array(text.utf16)

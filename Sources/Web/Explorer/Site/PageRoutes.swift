@@ -101,6 +101,9 @@ package struct PageRoutes: Sendable {
                 ? try await StatementSheet(gateway: gateway, site: site).page($0)
                 : try await RedemptionPage(gateway: gateway, site: site).page($0)
         }
+        page("/redemptions/{id}/history", router) {
+            try await RedemptionHistory(gateway: gateway).page($0)
+        }
     }
 
     private func addLists(to router: Router<some RequestContext>) {

@@ -16,7 +16,7 @@ struct Decoder: Sendable {
             prospect, counters, parquet,
         ] + [
             records, reads, devices, payments, consumption, factors, table, value, proof, note,
-            irradiance,
+            irradiance, statement,
         ]
 
     private static let json = Decoder(name: "json") { bytes in
