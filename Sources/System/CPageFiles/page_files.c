@@ -103,6 +103,8 @@ static const unsigned char *const verifier_modules[] = {
     }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/report-parts.js" suffix(, 0)
     }, (const unsigned char[]){
+#embed "../../Web/Explorer/BrowserVerifier/today-proof.js" suffix(, 0)
+    }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/today.js" suffix(, 0)
     }, (const unsigned char[]){
 #embed "../../Web/Explorer/BrowserVerifier/page.js" suffix(, 0)

@@ -67,10 +67,7 @@ package struct ClaimAudit {
             hashes += Digest.sha256(bytes).bytes
             heads.append(head)
             if case .claims = statement.subject {
-                guard tally.format != .first else {
-                    throw ClaimFailure(.proofs, "format 1 has no proof of claims")
-                }
-                tally.record = try ClaimRecord(statement.claims, of: tally.file)
+                try count(statement, name)
                 currentAt = head.height
                 continue
             }
@@ -83,6 +80,27 @@ package struct ClaimAudit {
         try output(ReportFiles.cdp, Array(ReportTables.cdp(tally.markets).utf8))
         try output(ReportFiles.match, Array(ReportTables.match(tally.markets).utf8))
         return report
+    }
+
+    /// Counts a proof in place of the file `name`, to compare the figures afterwards.
+    package mutating func count(_ statement: ProofStatement, _ name: String) throws {
+        guard case .claims = statement.subject else {
+            _ = try add(statement, name)
+            return
+        }
+        guard tally.format != .first else {
+            throw ClaimFailure(.proofs, "format 1 has no proof of claims")
+        }
+        tally.record = try ClaimRecord(statement.claims, of: tally.file)
+    }
+
+    /// Whether the counted proofs give a report in everything but their own blocks and hashes.
+    package func gives(_ report: ClaimReport) throws -> Bool {
+        var own: ClaimReport = try figures()
+        (own.network, own.inputs, own.asOf) = (report.network, report.inputs, report.asOf)
+        (own.firstBlock, own.lastBlock) = (report.firstBlock, report.lastBlock)
+        own.currentAt = report.currentAt
+        return try own.canonicalJSON() == report.canonicalJSON()
     }
 
     /// Parts must ascend, which shows that nothing counts twice without remembering any range.
@@ -107,14 +125,18 @@ package struct ClaimAudit {
         return try tally.add(statement, devices)
     }
 
-    private func finish(network: Digest) throws -> ClaimReport {
+    private func figures() throws -> ClaimReport {
         if let entry = tally.missing.filter({ $0.value != 0 }).keys.min() {
             throw ClaimFailure(.proofs, "the proofs do not cover redemption \(entry)")
         }
         guard used.count == devices.count else {
             throw ClaimFailure(.proofs, "a device has no reading in the proofs")
         }
-        var report: ClaimReport = ClaimReport(tally, declared)
+        return ClaimReport(tally, declared)
+    }
+
+    private func finish(network: Digest) throws -> ClaimReport {
+        var report: ClaimReport = try figures()
         (report.network, report.inputs) = (network.hex, Digest.sha256(hashes).hex)
         (report.firstBlock, report.lastBlock) = (
             heads.map(\.height).min() ?? 0, heads.map(\.height).max() ?? 0

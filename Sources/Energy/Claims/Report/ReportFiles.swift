@@ -15,7 +15,7 @@ package struct ReportFiles: Sendable {
     }
 
     /// In reading order.
-    let proofs: [(name: String, kind: String)]
+    package let proofs: [(name: String, kind: String)]
     let restated: Set<String>
 
     package init(_ names: [String]) throws(ClaimFailure) {

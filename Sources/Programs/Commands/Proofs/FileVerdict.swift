@@ -38,7 +38,7 @@ enum FileVerdict: String, CaseIterable {
     /// A node's answer is no proof, so it can only make a verdict worse.
     func considering(_ today: TodaysStanding?) -> FileVerdict {
         guard self == .good, let today, today.verdict != .valid else { return self }
-        return today.faulty + today.questioned > 0 ? .faulty : .outOfDate
+        return today.isSuspended || today.faulty + today.questioned > 0 ? .faulty : .outOfDate
     }
 
     var holds: Bool { self != .invalid && self != .damaged }

@@ -12,34 +12,34 @@ struct StandingCheck {
     private(set) var standing: TodaysStanding?
     private var recalls: [LogIndex] = []
 
-    /// Nil unless the proof holds and has energy.
+    /// Nil unless the proof holds, and has energy or is checked online.
     init?(_ report: ProofReport, at url: String?, genesis: [UInt8]) async throws {
-        guard report.holds, let statement = report.statement else { return nil }
+        guard report.holds, let statement = report.statement,
+            url != nil || statement.subject.hasEnergy
+        else { return nil }
         let ranges: [DRECRange] = statement.ranges
-        guard !ranges.isEmpty else {
-            if url != nil {
-                Output.note("--online: this file has no energy, so no node was asked about today.")
-            }
-            return nil
-        }
         let height: UInt64 = report.current?.height ?? 0
         guard let client = try await Self.client(url, genesis, reaching: height) else { return }
         let parts: [Standing.Part] = try await client.standing(of: ranges)
         guard parts.kilowattHours == ranges.kilowattHours else {
             throw ClientFailure.failed("--online: this node does not have all of these D-RECs yet")
         }
-        var certificates: [V1.Certificate] = []
-        for series in Set(statement.certificates.map(\.run.range.series)) {
-            certificates += try await client.all(.certificates(series: series))
-        }
-        standing = TodaysStanding(
-            statement, parts, lots: try await client.lots(in: ranges), certificates: certificates,
+        let later: ProofStatement? = try? await statement.provedToday(by: client, genesis: genesis)
+        var today: TodaysStanding = .init(
+            statement, today: later ?? statement, parts,
             refills: try await client.refills(near: ranges), block: height)
+        today.differsToday = later.map(statement.differs) ?? false
+        let devices: Set<DeviceID> = .init(
+            statement.revisions.map(\.device) + [statement.device?.id].compactMap(\.self))
+        today.isSuspended = try await !client.suspended(among: Array(devices)).isEmpty
+        // Bad news needs no second proof.
+        guard later != nil || today.verdict != .valid else { throw Self.withoutProof }
+        standing = today
         recalls = try await client.recalls(of: parts).map(\.entry)
     }
 
     init(
-        _ report: ClaimReport, leftOut: [DRECRange], at url: String?,
+        _ report: ClaimReport, in path: String, leftOut: [DRECRange], at url: String?,
         genesis: [UInt8]
     )
         async throws
@@ -52,8 +52,18 @@ struct StandingCheck {
             redemptions.append(try await client.get(.redemption(LogIndex(one.entry))))
         }
         standing = TodaysStanding(report, redemptions, leftOut: leftOut)
-        guard standing?.verdict != .valid else { return }
-        recalls = try await client.recalls(of: redemptions.flatMap(\.parts)).map(\.entry)
+        guard standing?.verdict == .valid else {
+            recalls = try await client.recalls(of: redemptions.flatMap(\.parts)).map(\.entry)
+            return
+        }
+        let isCurrent: Bool? = try? await ReportCheck.isCurrent(
+            report, at: path, genesis: genesis, client: client)
+        guard let isCurrent else { throw Self.withoutProof }
+        standing?.differsToday = !isCurrent
+    }
+
+    private static var withoutProof: ClientFailure {
+        .failed("--online: this node gives no proof of today to compare with; ask another")
     }
 
     /// - Parameter height: the file's block. An earlier state would look like a later change.

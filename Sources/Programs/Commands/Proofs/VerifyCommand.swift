@@ -35,7 +35,7 @@ struct VerifyCommand: AsyncParsableCommand {
         name: .customLong("min-checkpoint"),
         help: "A checkpoint of the log that was seen earlier.")
     var minimum: String?
-    @Option(help: "A node's public URL, to ask whether the energy is still good today.")
+    @Option(help: "A node's public URL, to ask whether the file is still good today.")
     var online: String?
     @Flag(help: "Print JSON.") var json = false
 
@@ -93,7 +93,8 @@ struct VerifyCommand: AsyncParsableCommand {
         let result = ReportCheck.verify(file, genesis: genesis, demands: demands) { leftOut = $0 }
         var today: StandingCheck?
         if case .success(let report) = result {
-            today = try await StandingCheck(report, leftOut: leftOut, at: online, genesis: genesis)
+            today = try await StandingCheck(
+                report, in: file, leftOut: leftOut, at: online, genesis: genesis)
         }
         return show(FileVerdict(result), today, json: try result.json()) {
             Output.line(result.text)

@@ -1,4 +1,5 @@
 package import Claims
+package import Client
 package import Intake
 import LedgerSchema
 package import Primitives
@@ -38,6 +39,35 @@ package enum ReportCheck {
             } ?? .success(report)
         } catch {
             return .failure(error as? ClaimFailure ?? ClaimFailure(.archive, "\(error)"))
+        }
+    }
+
+    /// Whether a node's proofs of the same subjects still give a verified report.
+    package static func isCurrent(
+        _ report: ClaimReport, at path: String, genesis: [UInt8], client: NodeClient
+    ) async throws -> Bool {
+        let source: ProofSource = .init(client: client, genesis: genesis)
+        let inputs: ZipReader = try .init(path: path, memberLimit: ClaimLimits.members)
+        let files: ReportFiles = try .init(inputs.names)
+        var audit: ClaimAudit = try .init(files, read: inputs.contents)
+        do {
+            for (name, _) in files.proofs {
+                let saved: ProofFile = try .init(
+                    parsing: inputs.contents(name, limit: ProofFile.byteLimit))
+                guard case .energy(let ranges) = saved.subject else {
+                    try audit.count(await source.proof(of: saved.subject).statement, name)
+                    continue
+                }
+                // Proofs grow with the log, so one part may need several today.
+                var rest: ArraySlice<DRECRange> = ranges[...]
+                while let part = try await source.firstPart(of: rest) {
+                    try audit.count(part.proof.statement, name)
+                    rest = part.rest
+                }
+            }
+            return try audit.gives(report)
+        } catch is ClaimFailure {
+            return false
         }
     }
 }

@@ -5,8 +5,9 @@ package import Localization
 package import Primitives
 package import Verifier
 
-/// A node's answer to whether the energy of a proof or a report is good now, which no file can
-/// show.
+/// A node's answer to whether a proof or a report is good now, which no file can show.
+///
+/// The amounts only word a change. ``differsToday`` finds every change, also one without words.
 package struct TodaysStanding: Sendable {
     /// The raw values are published in JSON.
     package enum Verdict: String, Sendable {
@@ -33,6 +34,10 @@ package struct TodaysStanding: Sendable {
     package private(set) var cancelled: UInt64 = 0
     /// Whether a newer report has taken its place.
     package private(set) var isRestated: Bool = false
+    /// Whether today's proof, or the report that today's proofs give, differs from the file.
+    package var differsToday: Bool = false
+    /// Whether the device of a proof without energy is suspended, or its owner is.
+    package var isSuspended: Bool = false
     /// Whether some energy is recalled, frozen or withdrawn, and the file does not show that.
     private var hasNewFault: Bool
 
@@ -57,10 +62,12 @@ package struct TodaysStanding: Sendable {
         hasNewFault = recalled + void > 0
     }
 
-    /// Compares a proof with today's parts, lots and registry certificates of its D-RECs.
+    /// - Parameters:
+    ///   - today: today's proof of the same subject.
+    ///   - parts: the node's own standing, which has the suspensions and open recalls.
+    ///   - refills: a proof without readings does not show them.
     package init(
-        _ statement: ProofStatement, _ parts: [Standing.Part],
-        lots: [(part: DRECRange, lot: V1.HeldLot)], certificates: [V1.Certificate],
+        _ statement: ProofStatement, today: ProofStatement, _ parts: [Standing.Part],
         refills: [V1.Refill], block: UInt64
     ) {
         let shown: [Standing.Part] = statement.standing.flatMap(\.parts)
@@ -74,16 +81,19 @@ package struct TodaysStanding: Sendable {
         writtenOff = added { $0.use == .retired && $0.verdict != .withdrawn }
         let held: [AccountID: [ProofStatement.Holding]] = .init(
             grouping: statement.holdings, by: \.owner)
-        for (owner, owned) in Dictionary(grouping: lots, by: \.lot.owner) {
+        for (owner, owned) in Dictionary(grouping: today.holdings, by: \.owner) {
             let earlier: [DRECRange] = held[owner, default: []].map(\.range).merged
-            transferred += owned.map(\.part).merged.subtracting(earlier).kilowattHours
+            transferred += owned.map(\.range).merged.subtracting(earlier).kilowattHours
         }
-        for shown in statement.certificates where shown.issued != nil {
-            let valid: [DRECRange] = certificates.filter(shown.hasSameNumbers).map(\.range).merged
-            cancelled +=
-                statement.ranges.merged.intersecting([shown.run.range]).subtracting(valid)
-                .kilowattHours
+        let standing: Set<String> = .init(today.certificates.compactMap(\.numbers))
+        let gone: [DRECRange] = statement.certificates.filter {
+            $0.numbers.map(standing.contains) == false
+        }.map(\.run.range).merged
+        // A proof without history omits the numbers of redeemed D-RECs.
+        let shownToday: [Standing.Part] = parts.filter {
+            today.depth.hasHistory || $0.use != .redeemed
         }
+        cancelled = shownToday.map(\.range).merged.intersecting(gone).kilowattHours
     }
 
     package init(_ report: ClaimReport, _ redemptions: [V1.Redemption], leftOut: [DRECRange]) {
@@ -106,13 +116,16 @@ package struct TodaysStanding: Sendable {
         {
             return .outOfDate
         }
-        if recalled + void > 0 { return .faulty }
-        return doubted + questioned > 0 ? .doubted : .valid
+        if recalled + void > 0 { return differsToday ? .outOfDate : .faulty }
+        if isSuspended || doubted + questioned > 0 { return .doubted }
+        return differsToday ? .outOfDate : .valid
     }
 
     package var sentence: Phrase {
         switch verdict {
+        case .valid where total == 0: Phrase("Valid today: nothing has changed")
         case .valid: Phrase("Valid today: all {total} kWh", ["total": total])
+        case .doubted where isSuspended: Phrase("In doubt: the device or its owner is suspended")
         case .doubted:
             Phrase(
                 "In doubt: {amount} of its {total} kWh",
@@ -129,6 +142,7 @@ package struct TodaysStanding: Sendable {
         if isRestated, recalled + void == 0 {
             return Phrase("Out of date: a newer report has replaced it")
         }
+        if findings.isEmpty { return Phrase("Out of date: today’s proof differs from the file") }
         if findings.count == 1, recalled > 0 {
             return Phrase(
                 "Out of date: {amount} of its {total} kWh are recalled",
@@ -170,10 +184,5 @@ extension Standing.Part {
 
 extension ProofStatement.Certificate {
     /// Cancelled D-RECs can be requested again, and then get other numbers.
-    fileprivate func hasSameNumbers(as today: V1.Certificate) -> Bool {
-        guard let first = today.range.eacs?.lowerBound, let todaysNumber = today.number,
-            today.issued != nil
-        else { return false }
-        return today.block ?? "" == block && todaysNumber &- first == number &- run.first
-    }
+    fileprivate var numbers: String? { issued.map { _ in "\(run) \(number) \(block)" } }
 }

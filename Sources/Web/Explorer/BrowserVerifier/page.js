@@ -171,14 +171,14 @@ async function check() {
     const start = performance.now();
     const { archive, bytes } = chosen.proof;
     const genesisBytes = chosen.genesis.bytes;
-    let counted = null;
-    const report = archive
-      ? await checkWithProgress(archive, demands, number, (parts) => { counted = parts; })
-      : await checkProof(bytes, genesisBytes, demands);
+    let run = null;
+    const keep = (checked) => { run = checked; };
+    const report = archive ? await checkWithProgress(archive, demands, number, keep)
+      : await checkProof(bytes, genesisBytes, demands, keep);
     const milliseconds = performance.now() - start;
     const sources = facts(await sourceFacts(milliseconds, demands));
     const today = !report.holds ? null : await todaysStanding(
-      { ...report, counted }, hex((await readGenesis(genesisBytes)).network), isSaved);
+      { ...report, run }, hex((await readGenesis(genesisBytes)).network), isSaved);
     // What was chosen meanwhile has a report of its own.
     if (number !== latest) return;
     report.verdict = consideringToday(fileVerdict(report), today);
@@ -202,11 +202,11 @@ async function check() {
  * Checks a report, and abandons it once check `number` is no longer the latest.
  * @type {(file: File, demands: object, number: number) => Promise<object>}
  */
-function checkWithProgress(file, demands, number, onCounted) {
+function checkWithProgress(file, demands, number, onChecked) {
   const bar = element("progress", { value: "0", "aria-label": tr("Checking …") });
   byId("state").append(bar);
   return checkReport({
-    file, demands, onCounted, genesisBytes: chosen.genesis.bytes,
+    file, demands, onChecked, genesisBytes: chosen.genesis.bytes,
     templateOf: (format) => textOf(fromBase64(byId(`report-template-${format}`).textContent)),
     progress(fraction) {
       if (number !== latest) throw new Error("another file was chosen");
@@ -251,8 +251,8 @@ function showProof(report, sources) {
         + "proof as you received it: saving it in an editor can change it."), " ",
       tr("Save a statement as HTML, not as PDF or MHTML. A report is checked as its ZIP file."))] : []),
     ...(report.inPage && report.holds ? [element("p", { class: "note" },
-      tr("The statement shows these figures. Its names of accounts and details of devices are "
-        + "not in the proof."))] : []),
+      tr("The statement shows these figures. Its details of devices are not in the proof, "
+        + "nor are the names in statements before version 0.13.0."))] : []),
     ...(report.statement?.limits ?? []).map(
       (limit) => element("p", { class: "note" }, limit.localized)),
     levels(report), sources,

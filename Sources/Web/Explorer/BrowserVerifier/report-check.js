@@ -22,12 +22,12 @@ import { memberBytes, memberChunks, readZip } from "./zip.js";
  * @property {object} demands on each proof, as for `checkProof`
  * @property {(format: number) => string} templateOf report.html
  * @property {(fraction: number) => void} progress may throw to abandon the check
- * @property {(parts: {range: object}[]) => void} [onCounted] gets the D-RECs that the report counts
+ * @property {(run: ReportRun) => void} [onChecked] gets the run, to compare it with today
  *
  * @typedef {ReportRequest & {members: Map<string, Member>, proofs: {kind: string, name: string}[],
  *   id: string, claim: Claim, markets: Market[], declared: Declared, hashes: string[],
  *   parts: ProofParts, tally: Tally, hours: Comparison, network: string, inputs: string,
- *   report: object}} ReportRun The request, and the results of the steps so far.
+ *   subjects: object[], report: object}} ReportRun The request, and the steps' results so far.
  *
  * @typedef {{holds: boolean, failedStep: ?string, reason: ?string, report: ?object,
  *   steps: {step: string, verdict: string, detail: string}[]}} ReportResult
@@ -166,10 +166,20 @@ async function checkPart(run, kind, bytes) {
   need(proof.file.subject.kind === kind && !proof.isInPage && !proof.disclosure,
     `not a proof file of the kind ${kind}`);
   run.network = hex(proof.file.network);
-  run.parts.addHead(proof.head);
-  if (kind === "claims") run.parts.addClaims(proof.replay, proof.head);
-  else if (kind === "devices") run.parts.addDevices(proof.replay);
-  else await run.hours.expect(hoursLines(run.tally.add(run.parts.addEnergy(proof.replay))));
+  run.subjects.push({ kind, id: proof.file.subject.id, ranges: proof.replay.ranges });
+  await run.hours.expect(hoursLines(countProof(run, proof)));
+}
+
+/**
+ * Adds a proof to a run's figures, and returns its eligible pieces of energy.
+ * @type {(run: {parts: ProofParts, tally: Tally}, proof: object) => object[]}
+ */
+export function countProof({ parts, tally }, { file, head, replay }) {
+  parts.addHead(head);
+  if (file.subject.kind === "energy") return tally.add(parts.addEnergy(replay));
+  if (file.subject.kind === "claims") parts.addClaims(replay, head);
+  else parts.addDevices(replay);
+  return [];
 }
 
 /** @type {(run: ReportRun) => Promise<string>} */
@@ -209,7 +219,7 @@ const REPORT_STEPS = {
 
 /** @type {(request: ReportRequest) => Promise<ReportResult>} */
 export async function checkReport(request) {
-  const run = { ...request };
+  const run = { ...request, subjects: [] };
   const steps = Object.keys(REPORT_STEPS)
     .map((step) => ({ step, verdict: "unchecked", detail: "" }));
   for (const line of steps) {
@@ -223,6 +233,6 @@ export async function checkReport(request) {
       return { holds: false, failedStep: line.step, reason: line.detail, steps, report: null };
     }
   }
-  run.onCounted?.(run.parts.counted);
+  run.onChecked?.(run);
   return { holds: true, failedStep: null, reason: null, steps, report: run.report };
 }

@@ -1,6 +1,8 @@
-// Asks the page's own node whether the energy of a proof or a report is still good.
+// Asks the page's own node whether a proof or a report is still good. The amounts here only word
+// a change: `today-proof.js` finds every change, also one without words.
 import { element, energyOf } from "./page-parts.js";
 import { isBefore, meetings } from "./ranges.js";
+import { fetchFromNode, isReportCurrent, todaysProof } from "./today-proof.js";
 import { isRecalled } from "./verified-parts.js";
 import { FAULTS } from "./verified.js";
 import { listOf, tr } from "./words.js";
@@ -9,7 +11,7 @@ import { listOf, tr } from "./words.js";
  * @typedef {{range: string, kilowattHours: number, standing: string, use: string,
  *   notes: string[]}} TodaysPart
  * @typedef {{hasNewFault: boolean, redeemed: number, writtenOff: number, transferred: number,
- *   cancelled: number}} Changes
+ *   cancelled: number, differs: boolean}} Changes
  * @typedef {{standing: string, box: Element, hasFault?: boolean}} Today
  */
 
@@ -20,14 +22,12 @@ class NodeCannotTell extends Error {}
 
 /** @type {(path: string) => Promise<any>} */
 async function askNode(path) {
-  const answer = await fetch(path, { credentials: "omit", cache: "no-cache" });
-  if (!answer.ok) throw new Error(path, { cause: answer.status });
-  return answer.json();
+  return (await fetchFromNode(path)).json();
 }
 
 /**
  * A node refuses a range with too many lots, which is then halved.
- * @type {(range: string) => Promise<{standingParts: TodaysPart[], lots: object[]}[]>}
+ * @type {(range: string) => Promise<{standingParts: TodaysPart[], refills?: object[]}[]>}
  */
 async function todaysHoldings(range) {
   try {
@@ -90,58 +90,52 @@ function replacedEnergy(parts, inReport, refills, block) {
 }
 
 /**
- * Issued registry certificates with the range of their D-RECs, and the difference between the
- * registry's numbers and the ledger's.
- * @type {(certificates: object[], nameOf: (certificate: object) => string) => object[]}
+ * The kWh under registry numbers that a proof shows, and that today's proof no longer has.
+ * @type {(statement: object, today: object, parts: TodaysPart[]) => number}
  */
-function numberedRuns(certificates, nameOf) {
-  const issued = certificates.filter((certificate) => certificate.issued);
-  return withParsedRanges(issued.map((one) => ({ ...one, range: nameOf(one) })))
-    .map(({ range, block, number }) => ({
-      range: { ...range, first: (range.first - 1n) * 1000n + 1n, last: range.last * 1000n },
-      numbering: `${block ?? ""} ${BigInt(number) - range.first}`,
-    }));
-}
-
-/**
- * The kWh under registry numbers that a proof shows, and that the registry has cancelled.
- * @type {(statement: object) => Promise<number>}
- */
-async function cancelledEnergy({ certificates, ranges }) {
-  const shown = meetings(numberedRuns(certificates, ({ range }) => range),
-    withParsedRanges(ranges.map((range) => ({ range }))))
-    .map(({ range, one }) => ({ range, numbering: one.numbering }));
-  const today = [];
-  for (const series of new Set(shown.map(({ range }) => `${range.project}-${range.vintage}`))) {
-    const path = `/v1/eacs?series=DREC${series}`;
-    let page = await askNode(path);
-    today.push(...page.items);
-    while (page.next) {
-      page = await askNode(`${path}&cursor=${encodeURIComponent(page.next)}`);
-      today.push(...page.items);
-    }
-  }
-  const valid = meetings(shown, numberedRuns(today, ({ eacs }) => eacs))
-    .filter(({ one, other }) => one.numbering === other.numbering);
-  return metEnergy(shown) - metEnergy(valid);
+function cancelledEnergy(statement, today, parts) {
+  const numbersOf = ({ range, number, block }) => `${range} ${number} ${block}`;
+  const standing = new Set(today.certificates.filter((one) => one.issued).map(numbersOf));
+  const gone = withParsedRanges(
+    statement.certificates.filter((one) => one.issued && !standing.has(numbersOf(one))))
+    .map(({ range }) =>
+      ({ range: { ...range, first: (range.first - 1n) * 1000n + 1n, last: range.last * 1000n } }));
+  // A proof without history omits the numbers of redeemed D-RECs.
+  const hasHistory = !["holdings", "totals"].includes(today.depth);
+  return metEnergy(
+    meetings(withParsedRanges(parts.filter(({ use }) => hasHistory || use !== "redeemed")), gone));
 }
 
 /**
  * What happened to a proof's D-RECs after it was made.
- * @type {(statement: object, parts: TodaysPart[], lots: object[]) => Promise<Changes>}
+ * @type {(statement: object, today: {statement: object, differs: boolean}, parts: TodaysPart[])
+ *   => Changes}
  */
-async function changesSince(statement, parts, lots) {
+function changesSince(statement, today, parts) {
   const met = meetings(withParsedRanges(parts), withParsedRanges(statement.standingParts));
   const added = (test) => metEnergy(met.filter(({ one, other }) => test(one) && !test(other)));
-  const owned = withParsedRanges(lots.map(({ part, owner }) => ({ range: part, owner })));
+  const lots = meetings(withParsedRanges(today.statement.lots), withParsedRanges(statement.lots));
   return {
     hasNewFault: added(isRecalled) + added(isVoid) > 0,
     redeemed: added(({ use }) => use === "redeemed"),
     writtenOff: added(({ use, standing }) => use === "retired" && standing !== "withdrawn"),
-    transferred: metEnergy(meetings(owned, withParsedRanges(statement.lots))
-      .filter(({ one, other }) => one.owner !== other.owner)),
-    cancelled: await cancelledEnergy(statement),
+    transferred: metEnergy(lots.filter(({ one, other }) => one.owner !== other.owner)),
+    cancelled: cancelledEnergy(statement, today.statement, parts), differs: today.differs,
   };
+}
+
+/** @type {(run: object) => Promise<boolean>} */
+async function hasSuspendedDevice({ replay }) {
+  if (!replay?.device && !replay?.revisions) return false;
+  const devices = replay.device ? `D${replay.subject.number}` : replay.subject.id;
+  return (await askNode(`/v1/suspended-devices?devices=${devices}`)).devices.length > 0;
+}
+
+/** @type {(isReport: boolean) => string[]} */
+function differingVerdict(isReport) {
+  return ["outOfDate", tr("Out of date: today’s proof differs from the file"), isReport
+    ? tr("Do not accept its figures. Ask for a renewed report.")
+    : tr("The file shows an earlier state. Ask for a new proof.")];
 }
 
 /**
@@ -177,7 +171,8 @@ function todaysVerdict(parts, inReport, isRestated, changes, replaced) {
   if (isRestated && !isFaulty) {
     return ["outOfDate", tr("Out of date: a newer report has replaced it"), advice];
   }
-  if (hasNewFault || redeemed + writtenOff + transferred + cancelled + replaced > 0) {
+  if (hasNewFault || (isFaulty && changes?.differs)
+    || redeemed + writtenOff + transferred + cancelled + replaced > 0) {
     return ["outOfDate", outOfDateHeadline(found, total, recalled, voided), advice];
   }
   if (isFaulty) {
@@ -188,7 +183,10 @@ function todaysVerdict(parts, inReport, isRestated, changes, replaced) {
     return ["doubted", tr("In doubt: {amount} of its {total} kWh", { amount: doubted, total }),
       tr("Wait for the outcome before you rely on this energy.")];
   }
-  return ["valid", tr("Valid today: all {total} kWh", { total }),
+  if (changes?.differs) return differingVerdict(false);
+  const headline = total > 0 ? tr("Valid today: all {total} kWh", { total })
+    : tr("Valid today: nothing has changed");
+  return ["valid", headline,
     tr("Nothing is recalled or in doubt. This is this site’s answer, not a proof.")];
 }
 
@@ -227,21 +225,25 @@ function isInQuestion({ standing, notes }) {
 }
 
 /** @type {(result: any, network: string) => Promise<Today>} */
-async function askForVerdict({ statement, levels, report, counted }, network) {
+async function askForVerdict({ statement, levels, report, run }, network) {
   const status = await askNode("/v1/status");
   // An earlier state would look like a later change, and a node that is cut off stays ready.
   const block = statement ? levels.current.height : report.lastBlock;
   const isBehind = status.height < block
     || Date.now() - Date.parse(status.headTime) > DAY_MILLISECONDS;
   if (status.network.hash !== network || !status.ready || isBehind) throw new NodeCannotTell();
+  if (await hasSuspendedDevice(run)) {
+    const box = todaysBox("doubted", tr("In doubt: the device or its owner is suspended"),
+      [tr("Wait for the outcome before you rely on this energy.")], []);
+    return { ...box, hasFault: true };
+  }
+  const counted = run.parts?.counted ?? null;
   const parts = [];
-  const lots = [];
   const refills = [];
   let isRestated = false;
   for (const range of statement?.ranges ?? []) {
     for (const holding of await todaysHoldings(range)) {
       parts.push(holding.standingParts);
-      lots.push(holding.lots);
       refills.push(holding.refills ?? []);
     }
   }
@@ -252,9 +254,16 @@ async function askForVerdict({ statement, levels, report, counted }, network) {
     isRestated ||= (redemption.restatements ?? []).some(({ claim }) => claim === report.claim);
   }
   const all = parts.flat();
-  const changes = statement ? await changesSince(statement, all, lots.flat()) : null;
+  const today = statement && await todaysProof(run).catch(() => null);
+  const changes = statement && changesSince(statement, today ?? { statement, differs: false }, all);
   const replaced = replacedEnergy(all, counted, refills.flat(), block);
-  const [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes, replaced);
+  let [verdict, headline, advice] = todaysVerdict(all, counted, isRestated, changes, replaced);
+  // Bad news needs no second proof.
+  if (verdict === "valid") {
+    const isCurrent = report ? await isReportCurrent(run).catch(() => null) : today && true;
+    if (isCurrent === null) throw new NodeCannotTell();
+    if (!isCurrent) [verdict, headline, advice] = differingVerdict(true);
+  }
   const isQuestioned = verdict !== "valid" && all.some(isInQuestion);
   const list = isQuestioned ? [" ", element("a", { href: "/recalls" }, tr("Recalls"))] : [];
   const hasFault = countedEnergy(all.filter(isInQuestion), counted) > 0;
@@ -275,14 +284,12 @@ function todaysBox(verdict, headline, advice, figures) {
 export async function todaysStanding(result, network, isOffline) {
   const unknownBox = (advice) =>
     todaysBox("unknown", tr("Today’s standing is unknown"), [advice], []);
-  if (!result.report && result.statement.ranges.length === 0) {
-    return unknownBox(tr("This file has no energy, so no node was asked about today."));
-  }
   const unknown = unknownBox(
     tr("A file cannot show later recalls or suspensions. Check it on a member’s site."));
   if (isOffline) return unknown;
   const elsewhere = unknownBox(
-    tr("This site is behind, or belongs to another network. Check the file on another."));
+    tr("This site is behind, lacks the history, or belongs to another network. Check the file on "
+      + "another."));
   return askForVerdict(result, network)
     .catch((error) => (error instanceof NodeCannotTell ? elsewhere : unknown));
 }
