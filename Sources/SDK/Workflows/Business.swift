@@ -22,7 +22,7 @@ package struct Business: Sendable {
 
     /// The procedures that succeed again when they are done, and then change nothing.
     private static let repeatable: Set<Procedure> = [
-        .openFacility, .closeDevices, .issue, .openRecall, .drawSample, .share,
+        .openFacility, .closeDevices, .issue, .openRecall, .drawSample,
     ]
 
     package let signer: Signer
@@ -59,13 +59,11 @@ package struct Business: Sendable {
         let operation: OperationRequest =
             request ?? OperationRequest("\(procedure)", roles: procedure.roles)
         let result = try await ProposalLog.collect {
-            try await accountingToClients(after: procedure, text) {
-                try await Signer.repeatable(if: Self.repeatable.contains(procedure)) {
-                    try await outcome(
-                        of: signer.run(operation, channel: channel, confirm: confirm) {
-                            try await fill($0, for: procedure, text, files)
-                        })
-                }
+            try await Signer.repeatable(if: Self.repeatable.contains(procedure)) {
+                try await outcome(
+                    of: signer.run(operation, channel: channel, confirm: confirm) {
+                        try await fill($0, for: procedure, text, files)
+                    })
             }
         }
         guard !result.proposals.isEmpty else { return result.value }
@@ -95,8 +93,22 @@ package struct Business: Sendable {
         if procedure != .publish {
             _ = try await input.invalid.attempt(.files) { try DocumentFile.check(files) }
         }
+        let sale: SaleSteps = .init(business: self, plan: plan, files: files)
         switch procedure {
         // Sales and documents.
+        case .request: return try await PurchaseSteps(business: self, plan: plan).request(&input)
+        case .counter: return try await sale.counter(&input)
+        case .agree: return try await sale.agree(&input)
+        case .accept, .invoice, .credit, .receipt, .refund, .paid, .deliver, .cancel:
+            return try await sale.change(procedure, &input)
+        case .message: return try await sale.message(&input)
+        case .dispute: return try await sale.dispute(&input)
+        case .release: return try await sale.release(&input)
+        case .share: return try await sale.share(&input)
+        case .extend: return try await sale.extend(&input)
+        case .publish:
+            return try await DocumentSteps(business: self, plan: plan).publish(text, files)
+        case .withdraw: return try await DocumentSteps(business: self, plan: plan).withdraw(&input)
 
         // Reviews, recalls, registries, devices and oversight.
 
@@ -109,46 +121,12 @@ package struct Business: Sendable {
         return Summary(outcome.message)
     }
 
-    /// Takes the steps that follow a procedure's deciding transaction, where a kill has left them
-    /// out. It signs nothing if they are done.
-    package func finish(_ procedure: Procedure, _ text: RequestText) async throws {
-        guard Self.stepsOfSellers.contains(procedure),
-            let number = LogIndex(argument: text(.sale) ?? ""),
-            // The initiative settles sales that it cannot read.
-            let deal = try? await deal(number), deal.seller == account
-        else { return }
-        if procedure == .receipt, deal.stage == .unpaid,
-            deal.account.entries.last?.document?.sale.bindsSeller == true
-        {
-            try await bind(deal)
-        }
-        _ = try await accountingToClients(after: procedure, text) {
-            Outcome(number: number, message: Phrase(sentences: []))
-        }
-    }
-
     private func carryOut(
         _ procedure: Procedure, _ text: @escaping RequestText, _ input: inout RequestReader,
         _ files: [DocumentFile]
     ) async throws -> Outcome {
         switch procedure {
-        case .request: try await request(&input)
-        case .counter: try await counter(&input)
-        case .agree: try await agree(&input)
-        case .accept: try await accept(&input, files)
-        case .invoice: try await invoice(&input, files)
-        case .credit: try await credit(&input, files)
-        case .receipt: try await receipt(&input)
-        case .refund: try await refund(&input)
-        case .paid: try await settle(.paid, &input)
-        case .deliver: try await settle(.deliver, &input)
-        case .cancel: try await settle(.cancel, &input)
-        case .message: try await message(&input, files)
-        case .dispute: try await dispute(&input, files)
-        case .release: try await release(&input)
-        case .publish: try await publish(text, files)
         case .send: try await send(&input, files)
-        case .withdraw: try await withdraw(header(input.subject(.document)))
         case .approve: try await approve(&input)
         case .reject: try await reject(&input)
         case .suspend, .reinstate: try await suspend(&input, lifts: procedure == .reinstate)
@@ -164,8 +142,6 @@ package struct Business: Sendable {
         case .requestCertificates: try await requestCertificates(&input)
         case .finishStep: try await finishStep(&input, files)
         case .changeSponsor: try await changeSponsor(&input)
-        case .share: try await share(&input)
-        case .extend: try await extend(&input)
         case .closeDevices: try await closeDevices(&input)
         case .issue: try await issueAll(&input)
         case .withdrawReadings: try await withdrawReadings(&input)
@@ -174,6 +150,7 @@ package struct Business: Sendable {
         case .drawSample: try await drawSample(&input)
         case .recordVisit: try await recordVisit(&input, files)
         case .publishInspection: try await publishInspection(&input)
+        default: preconditionFailure("\(procedure) has a plan")
         }
     }
 
@@ -189,7 +166,9 @@ package struct Business: Sendable {
         case .approve: try await consequences(ofApproving: &input)
         case .publishInspection: try await ownInspection(&input).consequencesOfPublishing()
         case .reject: try await consequences(ofRejecting: &input)
-        case .deliver: try await consequences(ofDelivering: &input)
+        case .deliver:
+            try await signer.preview { try await fill($0, for: procedure, text, []) }.plan
+                .consequences
         case .replace: try await consequences(ofReplacing: &input)
         case .issue: try await consequences(ofIssuing: &input)
         case .changeSponsor: try await consequences(ofLeaving: &input)

@@ -149,18 +149,16 @@ extension TokenRequest {
         let content: [String] =
             form.values.filled.flatMap { [$0, $1] } + form.files.map { Digest.sha256($0.bytes).hex }
         do {
-            var isRetry: Bool = true
             let created: CreatedResource = try await once(
                 CanonicalJSON.array(content.map { .string($0) }).canonicalBytes
             ) {
-                isRetry = false
                 let outcome: Business.Outcome = try await business.perform(
                     procedure, form.values.text, files: form.files)
                 return CreatedResource(path: Resource.entry(outcome.number).path)
             }
-            if isRetry { try await business.finish(procedure, form.values.text) }
             let number: LogIndex = LogIndex(UInt64(clamping: created.number ?? 0))
-            return ResultResponse(json: CanonicalJSON(await business.result(of: procedure, number)))
+            return ResultResponse(
+                json: CanonicalJSON(await business.sales.result(of: procedure, number)))
         } catch let invalid as InvalidRequest {
             throw TokenProblem(
                 .unprocessableContent, invalid.description,

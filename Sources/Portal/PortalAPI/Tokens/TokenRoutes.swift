@@ -82,12 +82,13 @@ struct TokenRoutes: Sendable {
         direct(.post, "\(acting)/attestations") { try await $0.attest().response }
         route(.get, "\(acting)/sales") { try await $0.sales() }
         route(.get, "\(acting)/sales/{id}") {
-            ResultResponse(json: CanonicalJSON(try await $0.business(.trading).report($0.number)))
+            ResultResponse(
+                json: CanonicalJSON(try await $0.business(.trading).sales.report($0.number)))
         }
         route(.get, "\(acting)/registry-tasks") { try await $0.registryTasks() }
         direct(.get, "\(acting)/registry-files/{id}") { try await $0.registryFiles() }
         route(.get, "\(acting)/earnings") {
-            ResultResponse(json: CanonicalJSON(try await $0.business(.trading).earnings()))
+            ResultResponse(json: CanonicalJSON(try await $0.business(.trading).sales.earnings()))
         }
         route(.get, "\(acting)/documents/{id}") {
             ResultResponse(json: try await $0.business(.all).document($0.number).json)

@@ -80,7 +80,6 @@ extension VisitorPage {
                 return HTML(outcome.message)
             }
             guard state.hasSucceeded else { return try await refuse(state) }
-            if number == nil { try await business.finish(procedure, text) }
             return redirect(to: next(procedure, number) ?? path, saying: state.notice)
         } catch let new as ChangedPreview {
             return preview(procedure, new.effects, values, files, at: path) ?? .redirect(path)

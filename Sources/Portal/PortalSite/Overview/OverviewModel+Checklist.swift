@@ -127,7 +127,7 @@ extension OverviewModel {
     private func sellingByClients(isDone: Bool) -> Step {
         guard clients.contains(where: { $0.invitation != nil }) else {
             return Step(
-                Phrase("Your clients sell, or let you sell"), Business.sellingAdvice, isDone: isDone
+                Phrase("Your clients sell, or let you sell"), Sales.sellingAdvice, isDone: isDone
             )
         }
         return Step(

@@ -60,7 +60,8 @@ struct OverviewPage: VisitorPage {
         }
         if isTrader, let count = model.account.totals.work[.reservationsToAnswer], count > 0 {
             // A forward sale has a task of its own.
-            let rest: UInt64 = count - min(count, try await business.reservationsOfOpenSales())
+            let rest: UInt64 =
+                count - min(count, try await business.sales.reservationsOfOpenSales())
             model.account.totals.work[.reservationsToAnswer] = rest > 0 ? rest : nil
         }
         model.reminders += try await energyReminders(for: model.account)
@@ -229,7 +230,7 @@ struct OverviewPage: VisitorPage {
             guard !deal.hasHeldInvoice, let outlook = deal.outlook else { continue }
             // The totals spare a request for each delivered sale.
             let mayBeDoubted: Bool = deal.stage == .paid || deal.stage == .delivered && holdsDoubted
-            if mayBeDoubted, try await business.isDoubted(deal) { continue }
+            if mayBeDoubted, try await business.sales.isDoubted(deal) { continue }
             let isOverdue: Bool = deal.payment(at: context.clock.now) == .overdue
             steps.append(
                 Attention(

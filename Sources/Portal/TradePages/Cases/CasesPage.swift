@@ -89,15 +89,15 @@ package struct CasesPage: VisitorPage {
         let kind: ProtoDocumentKind = thread.first.header.kind
         guard kind == .case || kind == .evidence else { return .redirect(.document(kind, number)) }
         try require(kind.roles)
-        let deal: Deal? = try await business.enclosedDeal(in: thread.first)
+        let deal: Deal? = try await business.sales.enclosedDeal(in: thread.first)
         var view: CaseView = CaseView(
             thread: thread, deal: deal,
             accounts: try await client.accounts(
                 thread.parties + (deal?.thread.parties ?? [])),
             visitor: visitor, form: form, now: context.clock.now)
         if let deal, visitor.isInitiative {
-            let warnings: SaleWarnings = try await business.warnings(
-                about: deal, seller: nil, business.deliveries(of: deal))
+            let warnings: SaleWarnings = try await business.sales.warnings(
+                about: deal, seller: nil, business.sales.deliveries(of: deal))
             view.warnings = warnings.sentences
             view.isDoubted = warnings.stopsSale
         }

@@ -28,7 +28,7 @@ struct BasketPage: VisitorPage {
         let items: [BasketItem] = try await items()
         guard !items.isEmpty else { return .redirect(.market) }
         let buyer: V1.Account = try await client.get(.account(visitor.account))
-        let billing: String = try await business.lastBilling()
+        let billing: String = try await business.sales.lastBilling()
         return .page(
             BasketView(items: items).checkout(
                 form, billing: billing,
@@ -80,8 +80,8 @@ struct BasketPage: VisitorPage {
             texts[.firstDay] = Timestamp(start).fieldText
             texts[.lastDay] = Timestamp(start + 364 * Timestamp.secondsPerDay).fieldText
         }
-        let purchase: Purchase = try await business.purchase { texts[$0] }
-        if purchase.period == nil { _ = try await business.split(purchase) }
+        let purchase: Purchase = try await business.sales.purchase { texts[$0] }
+        if purchase.period == nil { _ = try await business.sales.split(purchase) }
         let all: [BasketItem] = try await items()
         let same: [BasketItem] = all.filter {
             $0.isFor(purchase.terms.lines[0].page, forward: purchase.period != nil)
@@ -99,7 +99,7 @@ struct BasketPage: VisitorPage {
             form.problems["billing"] = Phrase("Please fill this in.").localized
         }
         values.checkLengths(
-            ["billing": 5_000, "note": 5_000, "orderNumber": Business.numberLength], &form.problems)
+            ["billing": 5_000, "note": 5_000, "orderNumber": Sales.numberLength], &form.problems)
         // A colleague may have added items since the form was shown.
         let open: [BasketItem] = try await items().filter {
             !$0.isConfirmed && !values.all("\($0.id)-price").isEmpty
@@ -109,7 +109,7 @@ struct BasketPage: VisitorPage {
             var texts: [RequestField: String] = item.texts
             for field in item.editableFields { texts[field] = values.filled("\(item.id)-\(field)") }
             form.problems[item.id] = try await problem {
-                purchases.append(try await business.purchase { texts[$0] })
+                purchases.append(try await business.sales.purchase { texts[$0] })
             }
         }
         if let code = values.filled("tradeAccount"), !form.hasProblems {
@@ -140,7 +140,7 @@ struct BasketPage: VisitorPage {
         var confirmed: [BasketItem] = []
         var divided: Purchase?
         for purchase in Self.bySeller(purchases) {
-            let parts: [Purchase] = try await business.split(purchase)
+            let parts: [Purchase] = try await business.sales.split(purchase)
             if parts.count > 1 { divided = purchase }
             confirmed += parts.map { BasketItem(purchase: $0, isConfirmed: true) }
         }
@@ -188,18 +188,17 @@ struct BasketPage: VisitorPage {
 
     /// An item leaves the basket only when its request is final.
     private func send(_ item: BasketItem, _ values: FormValues) async throws -> LogIndex {
-        var purchase: Purchase = item.purchase
-        if purchase.period != nil {
-            purchase.terms.reservation = try await once("reserve \(item.id)") {
-                try await business.reserve(item.purchase)
-            }
+        let details: PurchaseSteps.Details = .init(
+            billing: values.exact("billing"), note: values.exact("note"),
+            order: values["orderNumber"])
+        let request: OperationRequest = .init("basket", key: item.id, roles: .trading)
+        let finished: FinishedOperation<Plan.Step> = try await signer.run(request, channel: .web) {
+            try await PurchaseSteps(business: business, plan: $0).add(item.purchase, details)
         }
-        let number: LogIndex = try await once("request \(item.id)") {
-            try await business.send(
-                purchase, billing: values.exact("billing"), note: values.exact("note"),
-                order: values["orderNumber"])
-        }
-        if purchase.terms.hasIRECs, let entry = purchase.terms.reservation {
+        let number: LogIndex = finished.number ?? LogIndex(0)
+        if item.purchase.terms.hasIRECs,
+            let entry = try await business.sales.deal(number).terms?.reservation
+        {
             try await addOrder(for: entry)
         }
         try await replace([item.id])

@@ -51,7 +51,7 @@ struct ProjectEditorView {
             menu: .projects,
             subtitle: tr("Everything on it is public, and shown as your own statement."),
             body: state.notice + warning + suggestions
-                + (lacksMandates ? .notice(HTML(Business.sellingAdvice), .neutral) : .empty)
+                + (lacksMandates ? .notice(HTML(Sales.sellingAdvice), .neutral) : .empty)
                 + "<section>\(main)</section>" + erasure)
     }
 

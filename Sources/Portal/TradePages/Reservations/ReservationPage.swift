@@ -29,7 +29,7 @@ struct ReservationPage: VisitorPage {
         }
         if isTrader {
             // The page can do without it. An answer asks again, and says what is missing.
-            model.sale = try? await business.sale(of: model.reservation)
+            model.sale = try? await business.sales.sale(of: model.reservation)
         }
         return .page(ReservationView(model: model, mayTrade: isTrader, form: form).page)
     }
@@ -43,7 +43,7 @@ struct ReservationPage: VisitorPage {
                     Phrase("Name devices by their numbers, such as D5..9, D12."))
             }
             if !["add", "release", "end"].contains(values["do"]) {
-                try await business.requireNoSale(for: entry)
+                try await business.sales.requireNoSale(for: entry)
             }
             if values["do"] == "give", !ConfirmationPage.isConfirmed(values) {
                 let checked = try await answers.checked(entry, devices, declined: false)

@@ -100,7 +100,8 @@ struct SalesPage: VisitorPage {
             .flatMap(\.ranges).merged
         guard !named.isEmpty else { return [] }
         var found: Set<LogIndex> = []
-        for deal in sold where try await !business.ranges(of: deal).intersecting(named).isEmpty {
+        for deal in sold
+        where try await !business.sales.ranges(of: deal).intersecting(named).isEmpty {
             found.insert(deal.thread.number)
         }
         return found
@@ -114,8 +115,8 @@ struct SalesPage: VisitorPage {
 
     func page(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
         var model: SaleModel = try await model(number)
-        model.offTakers = try await business.offTakers(in: model.deal)
-        model.waiting = try await business.waiting(in: model.deal)
+        model.offTakers = try await business.sales.offTakers(in: model.deal)
+        model.waiting = try await business.sales.waiting(in: model.deal)
         let hasIRECs: Bool = model.deal.terms?.hasIRECs == true
         if hasIRECs {
             let sold: [DRECRange] =
@@ -174,7 +175,7 @@ struct SalesPage: VisitorPage {
 
     func earnings(format: String) async throws -> PortalAnswer {
         try require(.trading)
-        let earnings: Earnings = try await business.earnings()
+        let earnings: Earnings = try await business.sales.earnings()
         if format == "shares" {
             return .file(DelimitedText.bytes(of: earnings.statements.table), name: "shares.csv")
         }
@@ -187,19 +188,19 @@ struct SalesPage: VisitorPage {
     private func model(_ number: LogIndex) async throws -> SaleModel {
         try require(.trading)
         let business: Business = business
-        let deal: Deal = try await business.deal(number)
+        let deal: Deal = try await business.sales.deal(number)
         var model: SaleModel = SaleModel(
             deal: deal, account: visitor.account,
             parties: try await client.accounts(deal.thread.parties),
             now: context.clock.now)
-        model.forward = try await business.forwardState(of: deal)
-        if model.isSeller { model.owesClients = try await business.owesClients(in: deal) }
-        model.deliveries = try await business.deliveries(of: deal)
-        let warnings: SaleWarnings = try await business.warnings(
+        model.forward = try await business.sales.forwardState(of: deal)
+        if model.isSeller { model.owesClients = try await business.sales.owesClients(in: deal) }
+        model.deliveries = try await business.sales.deliveries(of: deal)
+        let warnings: SaleWarnings = try await business.sales.warnings(
             about: deal, seller: model.parties[deal.seller], model.deliveries)
         model.warnings = warnings.sentences
         model.isDoubted = warnings.stopsSale
-        model.ranges = try await business.ranges(of: deal)
+        model.ranges = try await business.sales.ranges(of: deal)
         return model.isSeller ? try await addingSellersFacts(to: model) : model
     }
 
@@ -208,10 +209,10 @@ struct SalesPage: VisitorPage {
         let business: Business = business
         let deal: Deal = model.deal
         if !model.isDoubted {
-            model.draft = try await business.draft(for: deal, model.deliveries)?.terms
+            model.draft = try await business.sales.draft(for: deal, model.deliveries)?.terms
         }
         if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
-            model.allocation = try await business.allocate(terms, of: deal.seller)
+            model.allocation = try await business.sales.allocate(terms, of: deal.seller)
             model.unrequested = try await client.standing(of: model.allocation?.uncertified ?? [])
                 .filter { $0.use != .requested }.map(\.range).merged
             model.toRequest = try await trading.dueInPeriods(of: model.unrequested)
@@ -227,7 +228,7 @@ struct SalesPage: VisitorPage {
             }
         }
         if model.draft != nil || model.allocation != nil || deal.stage == .agreed {
-            model.lastInvoice = try await business.recentInvoices(of: deal.seller).first
+            model.lastInvoice = try await business.sales.recentInvoices(of: deal.seller).first
         }
         if let last = model.lastInvoice?.document.header {
             model.isLastInvoiceOutdated = try await hasChangedAccess(

@@ -136,7 +136,7 @@ struct ReservationCommand: AsyncParsableCommand {
         func submit(declined: Bool) async throws {
             let chosen = try devices.map { try DeviceRanges.argument($0, "--devices") }
             try await signing.withBusiness {
-                try await $0.requireNoSale(for: LogIndex(reservation))
+                try await $0.sales.requireNoSale(for: LogIndex(reservation))
             }
             let count = try await ReservationAnswers(try signing.signer(), channel: .cli)
                 .answer(LogIndex(reservation), chosen, declined: declined)

@@ -127,7 +127,8 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand, OperationCommand
                 let outcome: Business.Outcome = try await business.perform(
                     Self.procedure, { texts[$0.rawValue] }, files: files, as: request,
                     confirm: { if !accepted.hasSuffix("\($0)") { try question.show($0) } })
-                let result: StepResult = await business.result(of: Self.procedure, outcome.number)
+                let result: StepResult = await business.sales.result(
+                    of: Self.procedure, outcome.number)
                 // A user needs only the sale's number, whichever document the step has made.
                 let number: UInt64 = (result.sale ?? result.number).rawValue
                 let suffix: String = number == 0 ? "" : "  (number \(number))"

@@ -18,7 +18,7 @@ struct SaleCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
 
         func run() async throws {
-            let deals: [Deal] = try await signing.withBusiness { try await $0.deals() }
+            let deals: [Deal] = try await signing.withBusiness { try await $0.sales.deals() }
             if deals.isEmpty, !signing.node.json { Output.line("none") }
             for deal in deals { signing.node.answer(CanonicalJSON(deal), or: line(deal)) }
         }
@@ -47,7 +47,9 @@ struct SaleCommand: AsyncParsableCommand {
         @Argument(help: ArgumentHelp(RequestField.sale.help)) var sale: LogIndex
 
         func run() async throws {
-            let report: SaleReport = try await signing.withBusiness { try await $0.report(sale) }
+            let report: SaleReport = try await signing.withBusiness {
+                try await $0.sales.report(sale)
+            }
             signing.node.display(
                 signing.node.json ? CanonicalJSON(report) : report.jsonWithDecimals)
         }
@@ -66,7 +68,9 @@ struct SaleCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            let earnings: Earnings = try await signing.withBusiness { try await $0.earnings() }
+            let earnings: Earnings = try await signing.withBusiness {
+                try await $0.sales.earnings()
+            }
             if earnings.incomplete > 0 {
                 Output.note("documents of \(earnings.incomplete) sales are unavailable")
             }

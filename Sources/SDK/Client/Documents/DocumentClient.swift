@@ -55,7 +55,6 @@ package final class DocumentClient: Sendable {
 
     private struct Numbered: V1.Response {
         let messages: [LogIndex]
-        let checkedBefore: UInt64
     }
 
     private let client: NodeClient
@@ -124,11 +123,10 @@ package final class DocumentClient: Sendable {
         return opened
     }
 
-    /// An author's messages that may have an invoice number, and the entry before which the node
-    /// has searched.
-    package func messages(numbered number: String, of author: AccountID) async throws -> (
-        messages: [OpenedDocument], checkedBefore: UInt64
-    ) {
+    /// An author's messages that may have an invoice number.
+    package func messages(numbered number: String, of author: AccountID) async throws
+        -> [OpenedDocument]
+    {
         let hash: Digest = Document.hash(ofInvoiceNumber: number)
         let resource: Resource<Numbered> = .init(MemberResource.invoiceNumber(hash))
         let bytes: [UInt8] = try await send(
@@ -142,7 +140,7 @@ package final class DocumentClient: Sendable {
             // A node that is new to this author has read none of its messages.
             headers = try await client.all(.documents(author: author, kind: .message))
         }
-        return (try await open(headers), found.checkedBefore)
+        return try await open(headers)
     }
 
     package func file(_ file: Document.Attachment, of header: V1.DocumentHeader) async throws

@@ -56,7 +56,7 @@ extension Business {
         let entry: LogIndex = try input.subject(.reservation)
         let devices: DeviceRanges? = input.devices()
         try input.invalid.check()
-        try await requireNoSale(for: entry)
+        try await sales.requireNoSale(for: entry)
         _ = try await ReservationAnswers(signer, channel: channel).answer(
             entry, devices, declined: declines)
         return Self.outcome(entry)

@@ -90,63 +90,6 @@ extension Business {
         }
         return readers
     }
-
-    /// Encloses the thread with its salts, so that each document proves itself against the chain.
-    func dispute(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
-        let deal: Deal = try await deal(input.subject(.sale))
-        let note: String = input.words(.note, isRequired: true)
-        try input.invalid.check()
-        guard !deal.thread.parties.contains(.initiative) else {
-            throw ClientFailure.refused(Phrase("The initiative cannot decide on its own sales."))
-        }
-        var enclosed: [String: CanonicalJSON] = [:]
-        for document in deal.thread.documents {
-            enclosed["\(document.header.number.rawValue)"] = document.contents?.profile.json
-        }
-        let number: String = "\(deal.thread.number.rawValue)"
-        let file: DocumentFile = DocumentFile(
-            name: "sale-\(number).json", bytes: CanonicalJSON.object(enclosed).canonicalBytes,
-            slot: .enclosure)
-        let fields: [String: String] = [
-            "subject": Phrase("Dispute about sale {number}", ["number": number]).localized,
-            "note": note, "sale": number,
-        ]
-        let opened: LogIndex = try await openCase(
-            fields, files: files + [file], to: deal.thread.parties + [.initiative])
-        // A suspended account can open a case, but cannot write in the sale.
-        if try await client.get(.account(account)).status == .active {
-            var message: SaleDocument = .init()
-            message.type = .note
-            message.dispute = opened
-            try await submit(
-                upload(
-                    .message, message.fields,
-                    to: deal.thread.parties, in: deal.thread.number))
-        }
-        return Outcome(
-            number: opened,
-            message: Phrase("The case is sent to the initiative."))
-    }
-
-    /// The sale that a case encloses. Documents that were left out or altered are unavailable.
-    package func enclosedDeal(in document: OpenedDocument) async throws -> Deal? {
-        guard let number = LogIndex(argument: document.fields["sale"] ?? ""),
-            let file = document.files.first(where: { $0.slot == FileSlot.enclosure.rawValue }),
-            let thread = try await client.first(.threads([number]))
-        else { return nil }
-        let bytes: [UInt8] = (try? await documents.file(file, of: document.header)) ?? []
-        let byNumber: [String: CanonicalJSON]? = try? CanonicalJSON(
-            parsing: bytes, limit: bytes.count
-        ).decoded()
-        let network: Digest = try await documents.network()
-        let opened: [OpenedDocument] = thread.documents.filter {
-            $0.number < document.header.number
-        }.map {
-            OpenedDocument($0, byNumber?["\($0.number.rawValue)"], network: network)
-        }
-        guard let enclosed = DocumentThread(opened, sales: thread.sales) else { return nil }
-        return try await Deal(client.markingImposedDeliveries(in: [enclosed])[0], at: now)
-    }
 }
 
 extension V1.Account {

@@ -8,8 +8,8 @@ import Wire
 /// The documents of a thread, oldest first, and its sales.
 package struct DocumentThread: Sendable {
     package let first: OpenedDocument
-    package let documents: [OpenedDocument]
-    package let sales: [V1.Sale]
+    package private(set) var documents: [OpenedDocument]
+    package private(set) var sales: [V1.Sale]
     /// Whether the initiative delivered the sale.
     /// ``Client/NodeClient/markingImposedDeliveries(in:)`` sets it.
     var isDeliveryImposed: Bool = false
@@ -23,6 +23,14 @@ package struct DocumentThread: Sendable {
     package var parties: [AccountID] { [first.header.author] + first.header.readers }
     /// False while a member that holds some of it cannot be reached.
     package var isComplete: Bool { !documents.contains { $0.status == .unavailable } }
+
+    /// The thread once a plan's steps have applied.
+    func after(_ plan: Plan) -> DocumentThread {
+        var next: DocumentThread = self
+        next.documents += plan.documents(joining: number)
+        next.sales = sales.map(plan.settling)
+        return next
+    }
 }
 
 extension OpenedDocument {

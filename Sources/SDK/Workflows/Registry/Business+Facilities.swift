@@ -51,6 +51,10 @@ extension Business {
         try await Signer.repeatable { try await submit(.declare(action)) }
     }
 
+    func declareIfNew(_ action: ProtoDeclare, in plan: Plan) async throws {
+        if action != ProtoDeclare(), try await isNew(action) { plan.add(.declare(action)) }
+    }
+
     private func isNew(_ action: ProtoDeclare) async throws -> Bool {
         let old: ProtoDeclarationValue = try await client.get(.account(account)).declared
         let code: String = old.tradeAccount.isEmpty ? ProtoDeclare.noTradeAccount : old.tradeAccount

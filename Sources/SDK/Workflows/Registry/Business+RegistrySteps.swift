@@ -83,11 +83,11 @@ extension Business {
     )] {
         var found: [(sale: LogIndex, ranges: [DRECRange])] = []
         let wanted: [DRECRange] = tasks.map(\.range).merged
-        let sales: [Deal] = try await deals().filter { $0.seller == account }
+        let sales: [Deal] = try await self.sales.deals().filter { $0.seller == account }
         for deal in sales {
             var open: [DRECRange] = []
             if deal.stage == .delivered, deal.isUnsettled {
-                open = try await ranges(of: deal)
+                open = try await self.sales.ranges(of: deal)
                 let waiting: [V1.RegistryTask] = tasks.filter {
                     !open.intersecting([$0.range]).isEmpty
                 }
@@ -116,7 +116,7 @@ extension Business {
             guard let sale = later.sale, sale.entry > entry,
                 tasks.contains(where: { $0.party == sale.buyer })
             else { continue }
-            found += try await ranges(of: later)
+            found += try await self.sales.ranges(of: later)
         }
         return found.merged
     }

@@ -82,7 +82,7 @@ extension SaleTerms {
     }
 }
 
-extension Business {
+extension Sales {
     /// The seller fills an escrow this way, and the buyer checks it the same way.
     ///
     /// - Parameter sale: takes from this escrow instead of the seller's available D-RECs.
@@ -152,7 +152,8 @@ extension Business {
         -> [DRECRange]
     {
         var ranges: [DRECRange] = try await client.find(.supply(query))?.ranges.sorted() ?? []
-        guard let devices, let number = query.page, let listed = try await devicesOfPage(number)
+        guard let devices, let number = query.page,
+            let listed = try await business.devicesOfPage(number)
         else { return ranges }
         let added: DeviceRanges = listed.removing(devices)
         // Batches keep the URL short.

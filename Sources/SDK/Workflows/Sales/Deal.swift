@@ -113,7 +113,7 @@ package struct Deal: Described {
     package var isForward: Bool { terms?.reservation != nil }
     package var isNegotiating: Bool { stage == .requested || stage == .countered }
 
-    /// Agreeing withdraws the old request first, so the offer outlasts a withdrawal.
+    /// Under rules 10 an agreement can stop after withdrawing the request, so the offer outlasts that.
     package var counterOffer: SaleTerms? {
         guard stage == .countered || stage == .withdrawn, answer?.type == .counter,
             let offer = answer.flatMap({ $0.sale.terms }),

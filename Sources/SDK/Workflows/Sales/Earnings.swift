@@ -167,12 +167,12 @@ package struct Earnings: Described {
     }
 }
 
-extension Business {
+extension Sales {
     package func earnings() async throws -> Earnings {
         // Only the seller's messages make entries, so strangers' requests are not even opened.
         let written: [V1.DocumentHeader] = try await client.all(
             .documents(author: account, kind: .message))
-        let sales: [Deal] = try await outlines(Set(written.map(\.thread)).sorted())
+        let sales: [Deal] = try await business.outlines(Set(written.map(\.thread)).sorted())
             .compactMap { Deal($0, at: now) }.filter { $0.seller == account }
         var earnings: Earnings = Earnings(sales, at: now)
         for entry in try await client.all(.transactions(account: account, action: .buy)) {

@@ -5,6 +5,7 @@ package import Primitives
 /// The typed fields of a sale's request or message. It keeps them as they are stored, since another
 /// program may have written them, and a commitment covers their bytes.
 package struct SaleDocument: Equatable, Sendable {
+    static let disputeField: String = "case"
     private static let utcOffsets: ClosedRange<Int> = -14 * 3_600...14 * 3_600
 
     private(set) var fields: [String: String]
@@ -27,8 +28,8 @@ package struct SaleDocument: Equatable, Sendable {
 
     /// The case that a dispute has opened.
     package var dispute: LogIndex? {
-        get { self[entry: "case"] }
-        set { self[entry: "case"] = newValue }
+        get { self[entry: Self.disputeField] }
+        set { self[entry: Self.disputeField] = newValue }
     }
 
     package var note: String? {

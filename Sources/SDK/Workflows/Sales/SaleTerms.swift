@@ -43,6 +43,7 @@ package struct SaleTerms: Equatable, Sendable {
     }
 
     package static let lineLimit: Int = 20
+    static let reservationField: String = "reservation"
     static let kilowattHours: ClosedRange<UInt64> = 1...ProjectPresentation.numberLimit
 
     package var currency: Currency
@@ -106,7 +107,7 @@ package struct SaleTerms: Equatable, Sendable {
 
     package var fields: [String: String] {
         var fields: [String: String] = ["currency": currency.code]
-        fields["reservation"] = reservation.map { "\($0.rawValue)" }
+        fields[Self.reservationField] = reservation.map { "\($0.rawValue)" }
         for (index, line) in lines.enumerated() {
             var own: [String: String] = line.origin.parameters
             own["page"] = line.page.map { "\($0.rawValue)" }
@@ -129,7 +130,7 @@ extension SaleTerms {
         guard let currency = Currency(fields["currency"] ?? "") else { return nil }
         self.init(
             currency: currency, lines: [],
-            reservation: fields["reservation"].flatMap { LogIndex(argument: $0) })
+            reservation: fields[Self.reservationField].flatMap { LogIndex(argument: $0) })
         while let energy = fields["line.\(lines.count).wattHours"] {
             let prefix: String = "line.\(lines.count)."
             guard lines.count < Self.lineLimit, let wattHours = UInt64(decimal: energy),

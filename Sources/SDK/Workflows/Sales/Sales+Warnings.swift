@@ -6,7 +6,7 @@ import Primitives
 import Wire
 
 /// The checks that protect the buyer who pays an invoice.
-extension Business {
+extension Sales {
     private static let takeoverWarningSeconds: UInt64 = 30 * Timestamp.secondsPerDay
 
     /// Why the D-RECs of the sale can be neither invoiced nor delivered now; nil if they can.

@@ -9,26 +9,26 @@ import Wire
 ///
 /// Issued D-RECs pass through the aggregator's account into the one ordinary escrow. Their pool
 /// still names their producer.
-extension Business {
+extension Sales {
     package static var sellingAdvice: Phrase {
         Phrase("A client lets you sell by giving you access to its certificates, under People.")
     }
 
-    func signer(for other: AccountID) -> Signer {
-        other == account
-            ? signer : Signer(client: client, account: other, keys: signer.keys, path: signer.path)
-    }
-
-    func requireSellable(_ devices: DeviceRanges) async throws {
+    /// The devices that belong neither to the account nor to a client that lets it sell.
+    func unsellable(among devices: DeviceRanges) async throws -> DeviceRanges {
         var owners: [AccountID: DeviceRanges] = try await client.survey.byOwner(devices)
         let others: DeviceRanges = devices.removing(
             owners.removeValue(forKey: account) ?? DeviceRanges(kept: []))
-        guard others.count > 0 else { return }
-        guard try await isAggregator else { return try await requireOwn(others) }
-        let rest: DeviceRanges = try await client.clients(TotalsQuery(account)).filter {
+        guard others.count > 0, try await isAggregator else { return others }
+        return try await client.clients(TotalsQuery(account)).filter {
             $0.roles.contains(.trading)
         }.compactMap { owners[$0.account.id] }.reduce(others) { $0.removing($1) }
+    }
+
+    func requireSellable(_ devices: DeviceRanges) async throws {
+        let rest: DeviceRanges = try await unsellable(among: devices)
         guard rest.count > 0 else { return }
+        guard try await isAggregator else { return try await business.requireOwn(rest) }
         throw ClientFailure.refused(
             Phrase(sentences: [
                 Phrase(
@@ -42,7 +42,7 @@ extension Business {
         guard !terms.hasIRECs, try await isAggregator else { return }
         for line in terms.lines where !line.isBundle {
             var devices: DeviceRanges?
-            if let page = line.page { devices = try await devicesOfPage(page) }
+            if let page = line.page { devices = try await business.devicesOfPage(page) }
             if let requested = line.devices { devices = devices?.intersection(requested) }
             let owners: [AccountID: DeviceRanges] = try await client.survey.byOwner(
                 devices ?? DeviceRanges(kept: []))
@@ -90,63 +90,22 @@ extension Business {
         return found
     }
 
-    /// Takes over what the clients still hold, and opens the escrow. A refusal undoes the first
-    /// step.
-    func open(_ sale: ProtoOpenSale, gathering ranges: [DRECRange]) async throws -> LogIndex {
-        guard !ranges.isEmpty else { return try await submit(.openSale(sale)) }
-        do {
-            for (holder, lots) in Dictionary(
-                grouping: try await client.lots(in: ranges), by: \.lot.owner)
-            where holder != account {
-                try await transfer(lots.map(\.part), from: holder, to: account)
-            }
-            return try await submit(.openSale(sale))
-        } catch let failure as ClientFailure where failure.isRefusal {
-            _ = try await giveBack(held(among: ranges))
-            throw failure
-        }
-    }
-
-    private func transfer(_ ranges: [DRECRange], from holder: AccountID, to recipient: AccountID)
-        async throws
-    {
-        for batch in ranges.sorted().batched(upTo: LedgerLimits.rangesPerAction) {
-            var trade: ProtoTrade = .init()
-            trade.to = recipient.rawValue
-            trade.ranges = batch.merged.map { ProtoRange($0) }
-            _ = try await signer(for: holder).submit(.trade(trade), channel: channel)
-        }
-    }
-
     /// The clients' D-RECs of a cancelled sale that its seller still holds.
-    func unreturned(of deal: Deal) async throws -> [AccountID: [DRECRange]] {
+    ///
+    /// - Parameter isInEscrow: whether the cancellation is only planned.
+    func unreturned(of deal: Deal, isInEscrow: Bool = false) async throws -> [AccountID:
+        [DRECRange]]
+    {
         guard deal.stage == .cancelled, deal.seller == account, let terms = deal.terms,
             terms.lines.contains(where: \.isBundle)
         else { return [:] }
         let all: [DRECRange] = try await ranges(of: deal)
-        return try await held(among: terms.bundled(deal.invoices.last?.serials(in: all) ?? [all]))
-    }
-
-    private func held(among ranges: [DRECRange]) async throws -> [AccountID: [DRECRange]] {
-        let own: [DRECRange] = try await client.lots(in: ranges).filter {
-            $0.lot.owner == account && $0.lot.status == .active
+        let bundled: [DRECRange] = terms.bundled(deal.invoices.last?.serials(in: all) ?? [all])
+        let own: [DRECRange] = try await client.lots(in: bundled).filter {
+            $0.lot.owner == account && $0.lot.status == (isInEscrow ? .listed : .active)
         }.map(\.part).merged
         let faults: [DRECRange] = try await client.standing(of: own).faults.map(\.range).merged
         return try await byProducer(own.subtracting(faults)).filter { $0.key != account }
-    }
-
-    /// - Returns: the producers that cannot receive anything now.
-    func giveBack(_ parts: [AccountID: [DRECRange]]) async throws -> [V1.Account] {
-        var suspended: [V1.Account] = []
-        for (id, part) in parts {
-            let producer: V1.Account = try await client.get(.account(id))
-            if producer.status == .active {
-                try await transfer(part, from: account, to: id)
-            } else {
-                suspended.append(producer)
-            }
-        }
-        return suspended
     }
 }
 

@@ -1,14 +1,12 @@
 import Client
-import Intake
 import Ledger
 import LedgerSchema
 import Localization
 import Primitives
-import SwiftProtobuf
 import Wire
 
 /// The seller's credit notes, receipts and refunds.
-extension Business {
+extension SaleSteps {
     /// A document that cannot be reached may be an entry. Withdrawing it declares it lost.
     func requireOwnDocuments(in deal: Deal) throws {
         let isMissing: Bool = deal.thread.documents.contains {
@@ -17,15 +15,6 @@ extension Business {
         guard isMissing else { return }
         throw ClientFailure.refused(
             Phrase("One of your documents is unavailable. If it is lost, withdraw it first."))
-    }
-
-    /// The clocks of the account's country; near its first device if the country has several.
-    func utcOffset() async throws -> Int {
-        let country: CountryCode = try await client.get(.account(account)).country
-        let device: V1.Device? = try await client.first(.devices(owner: account, country: country))
-        let name: String? = Zone.name(
-            in: "\(country)", near: device.map { ($0.latitudeHundredths, $0.longitudeHundredths) })
-        return name.flatMap { Zone($0) }?.offset(at: Int(clamping: now.rawValue)) ?? 0
     }
 
     /// - Parameter usual: the invoice if the request names none.
@@ -41,8 +30,7 @@ extension Business {
         return found
     }
 
-    func credit(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.seller)
+    func credit(_ deal: Deal, _ input: inout RequestReader) async throws -> Summary {
         try requireOwnDocuments(in: deal)
         let candidates: [Invoice] = deal.invoices.filter { !$0.isCredited }
         let invoice: Invoice = try named(among: candidates, or: candidates.last, &input)
@@ -56,17 +44,14 @@ extension Business {
                 else: Phrase("Only {amount} of this invoice can be credited.", ["amount": amount]))
             message.amount = amount.minor
         }
-        let note: AnyAction = try await upload(
-            .credit, message, about: invoice.document, in: deal, &input, files: files)
-        return Outcome(
-            number: try await submit(numbered: note, &input),
-            message: Phrase("The credit note for {amount} is sent.", ["amount": amount]))
+        try await add(.credit, message, about: invoice.document, in: deal, &input)
+        return Summary(Phrase("The credit note for {amount} is sent.", ["amount": amount]))
     }
 
     /// A forward sale deducts withdrawn energy by itself, so a credit would return it twice.
     private func requireNoExcess(in deal: Deal) async throws {
         guard deal.isForward else { return }
-        let delivered: UInt64 = try await deliveries(of: deal).reduce(0) { $0 + $1.wattHours }
+        let delivered: UInt64 = try await sales.deliveries(of: deal).reduce(0) { $0 + $1.wattHours }
         guard deal.invoicedWattHours > delivered else { return }
         throw ClientFailure.refused(
             Phrase(
@@ -76,35 +61,33 @@ extension Business {
                 """))
     }
 
-    /// Repeating it after an interruption only binds the seller, which is its second step.
-    func receipt(_ input: inout RequestReader) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.seller)
+    /// Also marks an unpaid escrow as paid, which binds the seller.
+    func receipt(_ deal: Deal, _ input: inout RequestReader) async throws -> Summary {
         try requireOwnDocuments(in: deal)
         let books: SaleAccount = deal.account
         let stated: Money? = input.money(.amount, in: books.currency)
         var message: SaleDocument = .init()
         message.bankDay = bankDay(in: deal, &input)
         try input.invalid.check()
-        let binds: Bool = deal.stage == .unpaid
-        if binds, let last = books.entries.last, let sent = last.document, sent.sale.bindsSeller,
-            stated == last.total || stated == nil && books.payable.isEmpty
+        let unpaid: V1.Sale? = deal.stage == .unpaid ? deal.sale : nil
+        let amount: Money
+        if unpaid != nil, let last = books.entries.last, let sent = last.document,
+            sent.sale.bindsSeller, stated == last.total || stated == nil && books.payable.isEmpty
         {
-            try await bind(deal)
-            return Outcome(number: sent.header.number, message: Self.recorded(last.total))
+            // Rules 10 can leave a receipt without its mark.
+            plan.result = .entry(sent.header.number)
+            amount = last.total
+        } else {
+            let invoice: Invoice = try paidInvoice(in: deal, stated, &input)
+            amount = stated ?? invoice.balance
+            let type: MessageType = amount == invoice.balance ? .receipt : .payment
+            if type == .payment { message.amount = amount.minor }
+            message.bindsSeller = unpaid != nil
+            plan.result = .step(
+                try await add(type, message, about: invoice.document, in: deal, &input))
         }
-        let invoice: Invoice = try paidInvoice(in: deal, stated, &input)
-        let amount: Money = stated ?? invoice.balance
-        let type: MessageType = amount == invoice.balance ? .receipt : .payment
-        if type == .payment { message.amount = amount.minor }
-        message.bindsSeller = binds
-        let number: LogIndex = try await submit(
-            upload(type, message, about: invoice.document, in: deal, &input))
-        if binds { try await bind(deal) }
-        return Outcome(number: number, message: Self.recorded(amount))
-    }
-
-    private static func recorded(_ amount: Money) -> Phrase {
-        Phrase("{amount} is recorded as received.", ["amount": amount])
+        if let unpaid { add(.paid, to: unpaid) }
+        return Summary(Phrase("{amount} is recorded as received.", ["amount": amount]))
     }
 
     private func paidInvoice(in deal: Deal, _ amount: Money?, _ input: inout RequestReader) throws
@@ -128,21 +111,7 @@ extension Business {
         return try named(among: candidates, or: likely, &input)
     }
 
-    func bind(_ deal: Deal) async throws {
-        guard let entry = deal.sale?.entry else { return }
-        var action: ProtoSettleSale = ProtoSettleSale()
-        action.sale = entry.rawValue
-        action.step = .paid
-        do {
-            try await submit(.settleSale(action))
-        } catch let failure as ClientFailure where failure.isRefusal {
-            // The buyer may have been faster.
-            if try await self.deal(entry).stage == .unpaid { throw failure }
-        }
-    }
-
-    func refund(_ input: inout RequestReader) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.seller)
+    func refund(_ deal: Deal, _ input: inout RequestReader) async throws -> Summary {
         try requireOwnDocuments(in: deal)
         let held: Money = deal.account.held
         var message: SaleDocument = .init()
@@ -154,9 +123,8 @@ extension Business {
                 else: Phrase("Only {amount} was received and not refunded.", ["amount": held]))
         }
         message.amount = amount.minor
-        return Outcome(
-            number: try await submit(upload(.refund, message, in: deal, &input)),
-            message: Phrase("The refund of {amount} is recorded.", ["amount": amount]))
+        try await add(.refund, message, in: deal, &input)
+        return Summary(Phrase("The refund of {amount} is recorded.", ["amount": amount]))
     }
 
     private func bankDay(in deal: Deal, _ input: inout RequestReader) -> CivilDay? {

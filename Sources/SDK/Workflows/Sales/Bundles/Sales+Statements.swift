@@ -6,66 +6,14 @@ import Primitives
 import Wire
 
 /// The statements by which clients see their shares.
-extension Business {
-    static let stepsOfSellers: Set<Procedure> = [
-        .accept, .invoice, .credit, .receipt, .refund, .deliver, .cancel,
-    ]
-
-    /// Brings the clients up to date after a seller's step. After a kill, the sale offers that as a
-    /// step.
-    func accountingToClients(
-        after procedure: Procedure, _ text: RequestText, _ step: () async throws -> Outcome
-    ) async throws -> Outcome {
-        guard Self.stepsOfSellers.contains(procedure),
-            let number = LogIndex(argument: text(.sale) ?? ""),
-            try await isAggregator
-        else { return try await step() }
-        let outcome: Outcome = try await step()
-        do {
-            // The initiative settles sales that it cannot read.
-            if let deal = try? await deal(number), deal.seller == account {
-                try await updateClients(of: deal)
-            }
-            return outcome
-        } catch let failure as ClientFailure {
-            // An error would make the seller repeat a step that is done.
-            let warning = Phrase(
-                "Your clients’ statements are not up to date: {reason}",
-                ["reason": failure.reason.phrase])
-            return Outcome(
-                number: outcome.number, message: Phrase(sentences: [outcome.message, warning]))
-        }
-    }
-
-    func share(_ input: inout RequestReader) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.seller)
-        try await updateClients(of: deal)
-        return Outcome(number: deal.thread.number, message: Phrase("Your clients are up to date."))
-    }
-
-    private func updateClients(of deal: Deal) async throws {
-        guard deal.terms?.lines.contains(where: \.isBundle) != false else { return }
-        guard deal.thread.isComplete else {
-            throw ClientFailure.refused(UnreadableDocument(.unavailable).phrase)
-        }
-        for statement in try await unsentStatements(of: deal) {
-            try await submit(upload(.share, statement.fields, to: [statement.producer]))
-        }
-        if let suspended = try await giveBack(unreturned(of: deal)).first {
-            throw ClientFailure.refused(
-                Phrase(
-                    "{name} is suspended. Return its certificates once it is reinstated.",
-                    ["name": PhraseValue.user(suspended.name)]))
-        }
-    }
-
+extension Sales {
     /// Whether statements are unsent, or cancelled D-RECs are not returned.
     package func owesClients(in deal: Deal) async throws -> Bool {
         if try await !unsentStatements(of: deal).isEmpty { return true }
         return try await !unreturned(of: deal).isEmpty
     }
 
-    private func unsentStatements(of deal: Deal) async throws -> [ShareStatement] {
+    func unsentStatements(of deal: Deal) async throws -> [ShareStatement] {
         var open: [AccountID: ShareStatement] = deal.statements.filter { $0.producer != account }
             .reduce(into: [:]) { $0[$1.producer] = $1 }
         var unseen: Set<AccountID> = .init(open.keys)
@@ -74,7 +22,7 @@ extension Business {
             let page = try await client.page(
                 .documents(author: account, kind: .share), after: cursor)
             let later: [V1.DocumentHeader] = page.items.filter { $0.number > deal.thread.number }
-            let sent: [ShareStatement] = try await documents.open(
+            let sent: [ShareStatement] = try await business.documents.open(
                 later.filter { !unseen.isDisjoint(with: $0.readers) }
             ).compactMap(ShareStatement.init)
             for latest in sent where latest.sale == deal.thread.number {
@@ -94,7 +42,7 @@ extension Business {
     func receivedStatements() async throws -> (statements: [ShareStatement], missing: Int) {
         let headers: [V1.DocumentHeader] =
             try await client.all(.documents(party: account, kind: .share))
-        let opened: [OpenedDocument] = try await documents.open(
+        let opened: [OpenedDocument] = try await business.documents.open(
             headers.filter { $0.readers == [account] })
         let bySale: [LogIndex: [ShareStatement]] = .init(
             grouping: opened.compactMap(ShareStatement.init), by: \.sale)

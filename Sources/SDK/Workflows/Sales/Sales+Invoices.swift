@@ -23,10 +23,9 @@ package struct ForwardState: Sendable {
 }
 
 /// Invoices, and the state of a forward sale that they follow from.
-extension Business {
+extension Sales {
     /// The length of a number in a party's books.
     package static let numberLength: Int = 60
-    private static let paymentDays: ClosedRange<UInt64> = 7...59
 
     /// Nil unless the request names a reservation of its buyer for the same quantity.
     package func forwardState(of deal: Deal) async throws -> ForwardState? {
@@ -69,7 +68,7 @@ extension Business {
         guard let line = deal.terms?.lines.first, let page = line.page else {
             return deal.terms?.lines.first?.devices
         }
-        let listed: DeviceRanges = try await devicesOfPage(page) ?? DeviceRanges(kept: [])
+        let listed: DeviceRanges = try await business.devicesOfPage(page) ?? DeviceRanges(kept: [])
         guard let requested = line.devices,
             let first = requested.runs.first.map({ DeviceID($0.lowerBound) })
         else { return listed }
@@ -94,7 +93,7 @@ extension Business {
             if header.number > reservation.entry { later.append(header) }
             return header.number > reservation.entry
         }
-        let requests: [OpenedDocument] = try await documents.open(later)
+        let requests: [OpenedDocument] = try await business.documents.open(later)
         if let found = requests.last(where: {
             $0.sale.terms?.reservation == reservation.entry
         }) {
@@ -109,7 +108,7 @@ extension Business {
     /// The number of unanswered reservations among the account's latest 200 sales.
     package func reservationsOfOpenSales() async throws -> UInt64 {
         var count: UInt64 = 0
-        for thread in try await threads(of: .request, after: nil).threads {
+        for thread in try await business.threads(of: .request, after: nil).threads {
             guard let deal = Deal(thread, at: now), deal.seller == account, deal.stage != .declined,
                 let state = try await forwardState(of: deal)
             else { continue }
@@ -209,90 +208,10 @@ extension Business {
         return draft
     }
 
-    /// The end of the last day, which keeps clear of the ledger's bounds of 7 and 60 days.
-    func dueDate(_ input: inout RequestReader) -> Timestamp {
-        let days: UInt64 = input.decimal(.paymentDays, in: Self.paymentDays) ?? 30
-        return Timestamp(CivilDay(now).start.rawValue + (days + 1) * Timestamp.secondsPerDay - 1)
-    }
-
     /// The invoices among a seller's latest 200 messages that this account can read, newest first.
     package func recentInvoices(of seller: AccountID) async throws -> [Invoice] {
         let page = try await client.page(.documents(party: account, author: seller, kind: .message))
-        return try await documents.open(page.items).compactMap(Invoice.init)
-    }
-
-    func uploadInvoice(
-        _ draft: SaleDocument, due: Timestamp,
-        as type: MessageType = .invoice, in deal: Deal, _ input: inout RequestReader,
-        _ files: [DocumentFile]
-    ) async throws -> AnyAction {
-        var invoice: SaleDocument = draft
-        invoice.number = try await unusedNumber(&input)
-        invoice.address = input.words(.address, isRequired: true)
-        invoice.bank = input.words(.bank, isRequired: true)
-        invoice.taxRate = input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0
-        invoice.taxNote = input.words(.taxNote, limit: 500)
-        invoice.due = due
-        invoice.billing = deal.request.sale.billing
-        invoice.order = deal.request.sale.order
-        return try await upload(type, invoice, about: deal.request, in: deal, &input, files: files)
-    }
-
-    func invoice(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.seller)
-        try requireOwnDocuments(in: deal)
-        guard input.text(.deposit) == nil else { return try await deposit(deal, &input, files) }
-        let faults: Set<Standing.Verdict> =
-            deal.sale?.status.isOpen == true ? [.frozen, .doubted] : [.doubted]
-        if let doubt = try await doubt(about: deal, refusing: faults) {
-            throw ClientFailure.refused(doubt)
-        }
-        guard let draft = try await draft(for: deal, deliveries(of: deal)) else {
-            throw ClientFailure.refused(Phrase("There is nothing to invoice now."))
-        }
-        var due: Timestamp = dueDate(&input)
-        if input.text(.paymentDays) == nil, let payBy = deal.sale?.payBy,
-            CivilDay(payBy) > max(CivilDay(now), deal.day(at: now))
-        {
-            due = payBy
-        }
-        let invoice: AnyAction = try await uploadInvoice(
-            draft, due: due, in: deal, &input, files)
-        return Outcome(
-            number: try await submit(numbered: invoice, &input),
-            message: Phrase("The invoice is sent."))
-    }
-
-    private func deposit(_ deal: Deal, _ input: inout RequestReader, _ files: [DocumentFile])
-        async throws -> Outcome
-    {
-        guard deal.stage == .agreed, let terms = deal.terms, let cost = terms.total else {
-            throw InvalidRequest([
-                .deposit: Phrase("Only an agreed sale of future energy takes a deposit.")
-            ])
-        }
-        guard !deal.invoices.contains(where: \.isOpen) else {
-            throw InvalidRequest([.deposit: Phrase("An invoice is still open.")])
-        }
-        let state: ForwardState? = try await forwardState(of: deal)
-        if state?.hasLostDevices == true { throw InvalidRequest([.deposit: Self.lostDevices]) }
-        guard state?.isSuspended != true else {
-            throw InvalidRequest([.deposit: Phrase("The devices of this sale are suspended.")])
-        }
-        let rate: UInt64 = input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0
-        let whole: Int128 = Invoice.total(of: cost, taxRate: rate).minor
-        let limit: Money = Money(max(0, whole - deal.account.held.minor), terms.currency)
-        let amount: Money = try input.amount(
-            .deposit, upTo: limit,
-            else: Phrase("Only {amount} of the order is not paid yet.", ["amount": limit]))
-        let due: Timestamp = dueDate(&input)
-        var draft: SaleDocument = .init(terms.withoutDevices)
-        draft.amount = amount.minor
-        let request: AnyAction = try await uploadInvoice(
-            draft, due: due, as: .deposit, in: deal, &input, files)
-        return Outcome(
-            number: try await submit(numbered: request, &input),
-            message: Phrase("The request for a deposit of {amount} is sent.", ["amount": amount]))
+        return try await business.documents.open(page.items).compactMap(Invoice.init)
     }
 
     /// The D-RECs that are or were in escrow. Only the entry has those of a closed sale.

@@ -5,7 +5,7 @@ package import Primitives
 import Wire
 
 /// Sales as programs read them.
-extension Business {
+extension Sales {
     /// A deal with its documents, its account and its warnings.
     package func report(_ number: LogIndex) async throws -> SaleReport {
         let deal: Deal = try await deal(number)
@@ -36,7 +36,7 @@ extension Business {
             result.sale = try? await client.first(.threads([number]))?.documents.first?.thread
         }
         if [.request, .counter, .agree, .publish].contains(procedure),
-            let fields = try? await document(number).fields
+            let fields = try? await business.document(number).fields
         {
             let asked: Money? = ProjectPresentation(fields).flatMap { page in
                 page.price.map { Money($0, page.currency) }

@@ -48,21 +48,46 @@ extension ProjectPresentation {
     }
 }
 
-extension Business {
-    /// A change keeps the fields that are not sent.
-    func publish(_ text: @escaping RequestText, _ files: [DocumentFile]) async throws -> Outcome {
-        var old: OpenedDocument?
-        if text(.page)?.isEmpty == false {
-            var reader: RequestReader = RequestReader(text)
-            old = try await document(reader.subject(.page))
-            guard old?.header.kind == .page, old?.header.author == account else {
-                throw UnreadableDocument(.forbidden)
+/// Plans the changes of project pages, and the withdrawal of documents.
+struct DocumentSteps: Planner {
+    private static let readAttempts: Int = 60
+
+    let business: Business
+    let plan: Plan
+
+    /// Nodes erase a page's former version, so its contents can vanish while they are read.
+    func publish(_ text: @escaping RequestText, _ files: [DocumentFile]) async throws -> Summary {
+        guard text(.page)?.isEmpty == false else {
+            return try await publish(text, files, over: nil)
+        }
+        var reader: RequestReader = RequestReader(text)
+        let number: LogIndex = try reader.subject(.page)
+        var version: LogIndex = try await business.header(number).entry
+        for _ in 1..<Self.readAttempts {
+            do {
+                return try await publish(text, files, over: business.document(number))
+            } catch {
+                let latest: LogIndex = try await business.header(number).entry
+                guard latest != version else { throw error }
+                version = latest
             }
+        }
+        throw UnreadableDocument(.unavailable)
+    }
+
+    /// A change keeps the fields that are not sent.
+    private func publish(
+        _ text: @escaping RequestText, _ files: [DocumentFile], over old: OpenedDocument?
+    ) async throws -> Summary {
+        if let old, old.header.kind != .page || old.header.author != account {
+            throw UnreadableDocument(.forbidden)
         }
         var kept: [RequestField: String] =
             old.flatMap { ProjectPresentation($0.fields) }?.texts ?? [:]
         // The devices of a client that has left must not keep the page from being changed.
-        if let old, let listed = try await devicesOfPage(old.header.number), listed.count > 0 {
+        if let old, let listed = try await business.devicesOfPage(old.header.number),
+            listed.count > 0
+        {
             kept[.devices] = listed.text
         }
         var input: RequestReader = RequestReader { [kept] in
@@ -74,7 +99,9 @@ extension Business {
             input.invalid.problems[.consent] = Phrase(
                 "Confirm that the people shown have agreed to publication.")
         }
-        _ = try await input.invalid.attempt(.devices) { try await requireSellable(page.devices) }
+        _ = try await input.invalid.attempt(.devices) {
+            try await business.sales.requireSellable(page.devices)
+        }
         let removed: [Int]? = input.optional(.removePhotos, Phrase("Enter a whole number.")) {
             text in
             let positions: [Int] = text.split { ",; ".contains($0) }.map { Int($0) ?? 0 }
@@ -84,16 +111,17 @@ extension Business {
             try await self.photos(of: old, without: removed ?? [], adding: files)
         }
         try input.invalid.check()
-        let entry: LogIndex = try await submit(
-            upload(.page, page.fields, files: photos ?? [], replacing: old?.header.number))
-        try await declareIfNew(declaration)
+        try await business.declareIfNew(declaration, in: plan)
+        try plan.add(
+            DocumentDraft(
+                .page, page.fields, files: (photos ?? []).map(\.attached),
+                replaces: old?.header.number))
+        if let old { plan.result = .entry(old.header.number) }
         let price: Phrase? = page.price.map {
             Phrase("The price is {price} per MWh.", ["price": Money($0, page.currency)])
         }
-        return Outcome(
-            number: old?.header.number ?? entry,
-            message: Phrase(
-                sentences: [Phrase("The page is published."), price].compactMap(\.self)))
+        return Summary(
+            Phrase(sentences: [Phrase("The page is published."), price].compactMap(\.self)))
     }
 
     private func photos(of old: OpenedDocument?, without removed: [Int], adding new: [DocumentFile])
@@ -106,15 +134,44 @@ extension Business {
         var photos: [DocumentFile] = []
         if let old {
             for (index, file) in old.files.enumerated() where !removed.contains(index + 1) {
-                photos.append(
-                    DocumentFile(
-                        name: file.name, bytes: try await documents.file(file, of: old.header)))
+                let bytes: [UInt8] = try await business.documents.file(file, of: old.header)
+                photos.append(DocumentFile(name: file.name, bytes: bytes))
             }
         }
-        for file in new { photos.append(try await preparePhoto(file)) }
+        for file in new { photos.append(try await business.preparePhoto(file)) }
         return photos
     }
 
+    func withdraw(_ input: inout RequestReader) async throws -> Summary {
+        let header: V1.DocumentHeader = try await business.header(input.subject(.document))
+        // The ledger protects only the request of an escrow, since it cannot read an acceptance.
+        if header.kind == .request, let deal = try await business.sales.readableDeal(header.number),
+            deal.stage == .agreed, deal.request.header.number == header.number
+        {
+            throw deal.wrongStage
+        }
+        return withdraw(header)
+    }
+
+    func withdraw(_ header: V1.DocumentHeader) -> Summary {
+        plan.add(.withdrawal(of: header))
+        plan.result = .entry(header.number)
+        return Summary(
+            header.kind.isBusinessRecord
+                ? Phrase("It is withdrawn.") : Phrase("This document was erased."))
+    }
+}
+
+extension AnyAction {
+    static func withdrawal(of document: V1.DocumentHeader) -> AnyAction {
+        var action: ProtoCommitDocument = .init()
+        action.document = document.number.rawValue + 1
+        action.kind = document.kind
+        return .commitDocument(action)
+    }
+}
+
+extension Business {
     func requireOwn(_ devices: DeviceRanges) async throws {
         let own: DeviceRanges? = try await client.survey.byOwner(devices)[account]
         let others: DeviceRanges = devices.filter { own?.contains($0) != true }

@@ -2,16 +2,11 @@ import Client
 import Ledger
 import LedgerSchema
 import Localization
-package import Primitives
+import Primitives
 import Wire
 
 /// The reservations behind a purchase of future energy.
-extension Business {
-    /// The first step of a forward purchase. It binds nobody until the seller commits devices.
-    package func reserve(_ purchase: Purchase) async throws -> LogIndex {
-        try await submit(reservation(for: purchase).action)
-    }
-
+extension Sales {
     func reservation(for purchase: Purchase) async throws -> ReservationPreview {
         guard let period = purchase.period, let line = purchase.terms.lines.first else {
             throw InvalidRequest([.firstDay: Phrase("Please fill this in.")])
@@ -78,39 +73,6 @@ extension Business {
                 * UInt128(own.reduce(0) { $0 + $1.capacityWatts })
             return (part, UInt64(share / UInt128(watts)) / WattHours.drecsPerEAC)
         }
-    }
-
-    /// Asks for the devices that have joined the page. The seller commits them by accepting again.
-    func extend(_ input: inout RequestReader) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.buyer)
-        guard deal.stage == .agreed, let terms = deal.terms, let entry = terms.reservation else {
-            throw deal.wrongStage
-        }
-        let reservation: V1.Reservation = try await client.get(.reservation(entry))
-        let new: DeviceRanges =
-            try await devices(forSaleIn: deal)?.removing(DeviceRanges(kept: reservation.devices))
-            ?? DeviceRanges(kept: [])
-        let origin: OriginFilter = terms.lines[0].origin
-        let fitting: DeviceRanges = .init(
-            try await client.devices(new.devices).values.filter {
-                $0.status == .active && origin.accepts($0.country)
-                    && (terms.lines[0].isBundle || $0.owner == deal.seller)
-                    && origin.kinds.contains($0.details?.kind ?? .notStated)
-                    && origin.offTakers.contains($0.details?.offTaker ?? .notStated)
-                    && (origin.accepts(ProtoGrade.declared) || $0.coverage != nil)
-            }.map(\.id))
-        guard fitting.count > 0 else {
-            return Outcome(
-                number: deal.thread.number,
-                message: Phrase("The project has no new devices that fit this order."))
-        }
-        var change: ProtoChangeReservation = .init()
-        change.reservation = entry.rawValue
-        change.add = fitting.messages
-        try await submit(.changeReservation(change))
-        return Outcome(
-            number: deal.thread.number,
-            message: Phrase("The seller is asked for {devices} too.", ["devices": fitting.text]))
     }
 
     private func criteria(of purchase: Purchase) -> DeviceCriteria {
