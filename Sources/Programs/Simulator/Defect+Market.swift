@@ -44,6 +44,15 @@ extension Defect {
         case .unapprovedYield:
             Defect.change(.yield, &leaves) { (value: inout ProtoYield) in value.source = "NOR 0" }
         case .lostSale: leaves.removeAll { $0.key.kind == .sale }
+        case .lostReference:
+            Defect.change(.document, &leaves) { (value: inout ProtoDocumentValue) in
+                value.thread = 0
+            }
+        case .forgottenRound:
+            Defect.change(.operation, &leaves) { (value: inout ProtoOperationValue) in
+                value.nextRound -= 1
+            }
+        case .missedChange: leaves.removeAll { $0.key.kind == .lastChange }
         default: for leaf in leaves { change(&leaves, given: leaf) }
         }
     }

@@ -21,6 +21,8 @@ enum Happening {
     case schoolTurn
     /// Members who share control look at what is final.
     case membersTurn
+    /// Colleagues who race for rounds look at what is final.
+    case clerkTurn
     /// Something breaks.
     case hazard
     /// A hazard's end.

@@ -55,6 +55,8 @@ package struct Scenario: Sendable {
     package var travels = false
     /// A school's energy is verified, doubted and sold, and a farm sells through escrow.
     package var sells = false
+    /// Colleagues race with groups, rounds and conditions.
+    package var sendsGroups: Bool = false
     package var epochs: [EpochPlan] = []
     /// Instead of those: by transactions.
     package var changes: [ChangePlan] = []
@@ -145,12 +147,13 @@ package struct Scenario: Sendable {
         sells = self.members <= 7 && numbers.chance(percent: 30)
         takesBlocksForLarge = numbers.chance(percent: 30)
         sharesControl = self.members <= 7 && numbers.chance(percent: 60)
+        sendsGroups = numbers.chance(percent: 50)
     }
 
     /// The names that ``restrict(to:)`` takes.
     package static var faultNames: [String] {
         Hazard.allCases.map(\.rawValue) + LiarRole.allCases.map(\.rawValue)
-            + ["storm", "distance", "clone", "amnesia", "disks", "changes", "travel"]
+            + ["storm", "distance", "clone", "amnesia", "disks", "changes", "travel", "groups"]
     }
 
     /// Leaves out all faults but those named; members lie in the order of the names, as many as
@@ -163,6 +166,7 @@ package struct Scenario: Sendable {
         (hazards, liars, clone, amnesiac, epochs, changes) = ([], [:], nil, nil, [], [])
         lostDisks = []
         travels = false
+        sendsGroups = names.contains("groups")
         var unknown: [String] = []
         var next = Int(seed % UInt64(members))
         func takeMember() -> Int {
@@ -192,7 +196,7 @@ package struct Scenario: Sendable {
             } else if name == "disks" {
                 var numbers = SeededNumbers(seed: seed)
                 drawLostDisks(&numbers)
-            } else {
+            } else if name != "groups" {
                 unknown.append(name)
             }
         }

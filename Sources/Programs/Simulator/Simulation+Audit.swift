@@ -17,9 +17,18 @@ extension Simulation {
                     Auditor.Leaf(key: leaf.key.bytes, path: leaf.key.path, value: leaf.value)
                 }, ungrouped: nodes[index].disk.state.ungrouped.map { ($0.key.bytes, $0.value) },
                 of: index)
+            try examineOperations(index)
         }
         try replay()
         try verifyHeaders()
+    }
+
+    /// S25 to S27.
+    private func examineOperations(_ index: Int) throws {
+        guard auditor.height(of: index) == auditor.greatestHeight else { return }
+        var leaves: [StateLeaf] = nodes[index].disk.state.leaves
+        scenario.defect?.change(&leaves)
+        try auditor.examineOperations(leaves.map { ($0.key.bytes, $0.value) }, of: index)
     }
 
     /// S7: a replay from genesis equals the live state.

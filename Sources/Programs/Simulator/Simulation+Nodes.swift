@@ -127,6 +127,7 @@ extension Simulation {
         case .governorTurn: try takeGovernorTurn()
         case .schoolTurn: try takeSchoolTurn()
         case .membersTurn: try takeMembersTurn()
+        case .clerkTurn: try takeClerkTurn()
         case .hazard: try strike()
         case .relief(let relief): try relieve(relief)
         case .restart: try begin(entry.node)
@@ -162,6 +163,7 @@ extension Simulation {
         case .governorTurn: trace.add(now, 0, 11, [])
         case .schoolTurn: trace.add(now, 0, 13, [])
         case .membersTurn: trace.add(now, 0, 14, [])
+        case .clerkTurn: trace.add(now, 0, 15, [])
         case .hazard: trace.add(now, 0, 9, [])
         case .relief: trace.add(now, 0, 10, [])
         }

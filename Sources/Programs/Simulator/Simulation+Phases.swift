@@ -50,6 +50,7 @@ extension Simulation {
             schedule(at: now + turn * pause + numbers.below(pause), -1, .clientTurn)
         }
         if scenario.travels { schedule(at: now, -1, .travellerTurn) }
+        if scenario.sendsGroups { schedule(at: now, -1, .clerkTurn) }
         scheduleNextHazard()
         if !governor.isDone { schedule(at: now, -1, .governorTurn) }
         if scenario.hasSharedControl { schedule(at: now, -1, .membersTurn) }

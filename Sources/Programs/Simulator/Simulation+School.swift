@@ -45,6 +45,7 @@ extension Simulation {
         let isFinal: (Digest) -> Bool = { self.auditor.isFinal($0) }
         return workload.open(isFinal: isFinal) + school.open(isFinal: isFinal)
             + farm.script.open(isFinal: isFinal) + fraudster.script.open(isFinal: isFinal)
+            + clerk.open(isFinal: isFinal)
     }
 
     /// S13 to S23, whenever a block is new.

@@ -28,6 +28,7 @@ package final class Simulation {
     var farm: Farm = Farm()
     var fraudster: Fraudster = Fraudster()
     var traveller = Traveller()
+    var clerk: Clerk = Clerk()
     /// How often clients have handed each transaction in.
     var handovers: [Digest: Int] = [:]
     /// Nothing breaks any more.

@@ -28,6 +28,8 @@ package struct SimulationResult: Sendable {
     package let duration: UInt64
     /// How many proposals a quorum of members carried out.
     package let decisions: Int
+    /// How many groups became final.
+    package let groups: Int
 
     init(_ simulation: Simulation) {
         seed = simulation.scenario.seed
@@ -43,6 +45,7 @@ package struct SimulationResult: Sendable {
         }
         duration = simulation.now
         decisions = simulation.auditor.governance.decided.count
+        groups = simulation.auditor.operations.groupCount
     }
 
     package var isSound: Bool { violations.isEmpty }

@@ -8,7 +8,7 @@ import Wire
 /// trades, redemptions, energy that was reserved and reads that are taken back, each step after the
 /// one before is final.
 struct Workload {
-    private var pen: Pen
+    var pen: Pen
     /// The first two accounts that clients found.
     private let developer: UInt64
     private let buyer: UInt64

@@ -17,6 +17,8 @@ import Testing
         scenario.submissions = 12
         scenario.sells = defect.map(Self.ofMarket.contains) ?? true
         scenario.sharesControl = defect == .unapprovedYield
+        scenario.sendsGroups = [nil, .lostReference, .forgottenRound, .missedChange].contains(
+            defect)
         scenario.defect = defect
         scenario.stopsAtFirstFault = false
         scenario.stopsAtRule = defect?.rule
@@ -36,7 +38,7 @@ import Testing
     @Test("nothing is reported without one")
     func silent() throws {
         let verdict = try Simulation(scenario(nil)).run()
-        #expect(verdict.violations == [] && verdict.height > 5)
+        #expect(verdict.violations == [] && verdict.height > 5 && verdict.groups > 5)
     }
 
     @Test("a failed run says in one line how to repeat it, and why it failed")

@@ -41,6 +41,7 @@ extension Auditor {
     mutating func follow(_ signed: ProtoSignedTransaction, entry: UInt64, at time: UInt64) {
         guard let body = try? ProtoTransactionBody(serializedBytes: signed.body) else { return }
         followProposals(body, entry: entry, at: time)
+        followOperations(body, entry: entry)
         switch body.action {
         case .openSale(let terms):
             business.sales[entry] = Sale(

@@ -122,6 +122,7 @@ extension Auditor {
             logRoots.append(entry)
             count(signed)
         }
+        requireNoOpenGroup()
         if header.logSize != logRoots.size
             || !header.logRoot.elementsEqual(logRoots.root.bytes)
         {

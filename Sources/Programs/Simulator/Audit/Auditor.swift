@@ -51,6 +51,7 @@ struct Auditor {
     var readEnergy: UInt64 = 0
     var business: Business = Business()
     var governance: Governance = Governance()
+    var operations: Operations = Operations()
     var nodes: [NodeView]
 
     /// What is known of a process from outside.
