@@ -113,6 +113,7 @@ package struct Rules: Sendable {
 
     package var spendsAllowanceOnRequest: Bool { number >= 11 }
     package var hasOperations: Bool { number >= 11 }
+    package var dismissesLapsedRecalls: Bool { number >= 11 }
 
     /// The number of the rules that brought a difference.
     static func first(with difference: KeyPath<Rules, Bool>) -> UInt64 {

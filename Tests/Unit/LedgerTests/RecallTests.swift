@@ -83,6 +83,18 @@ struct RecallTests {
         try ledger.expect(nil, resale, by: .buyer)
     }
 
+    @Test("From rules 11 on the initiative dismisses a lapsed recall", arguments: [10, 11])
+    func lateDismissal(rules: UInt64) throws {
+        var ledger = try LedgerHarness.production { $0.rules = rules }
+        try ledger.submit(march(1...3, of: 1, 100_000))
+        let recall = try ledger.recall([serials(1, 100)])
+        try ledger.perform(Sample.recall(.appeal, recall), by: .developer)
+        try ledger.advance(61 * secondsPerDay)
+        let dismissal = Sample.recall(.dismiss, recall)
+        try ledger.expect(.accountKindNotPermitted, dismissal, by: .developer)
+        try ledger.expect(rules < 11 ? .recallInvalid : nil, dismissal, by: .initiative)
+    }
+
     @Test("A dismissal frees all but the replaced D-RECs, which would count twice")
     mutating func dismissal() throws {
         let recall = try ledger.recall([serials(1, 100)])

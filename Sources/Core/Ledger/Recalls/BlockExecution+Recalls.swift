@@ -191,7 +191,8 @@ extension BlockExecution {
             }
         }
         let afterBan: [ProtoRecallStatus] = try hasBannedReviewer(value) ? [.final] : []
-        try require(value, isIn: [.open, .confirmed, .appealed] + afterBan)
+        let late: [ProtoRecallStatus] = rules.dismissesLapsedRecalls ? [.lapsed] : []
+        try require(value, isIn: [.open, .confirmed, .appealed] + afterBan + late)
         value.dismissed = context.time.rawValue
         try barReviewers(of: value)
     }
