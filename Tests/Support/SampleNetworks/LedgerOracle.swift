@@ -32,6 +32,7 @@ package final class LedgerOracle {
         auditSuspensions()
         auditKeys()
         auditAuthorities()
+        auditOperations()
         return faults
     }
 

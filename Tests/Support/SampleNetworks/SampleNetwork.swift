@@ -93,6 +93,15 @@ package struct SampleNetwork {
             })
     }
 
+    /// A group, or one transaction for one step.
+    package mutating func signed(
+        _ steps: [SampleStep], round: ProtoRound? = nil, conditions: [ProtoCondition] = []
+    ) throws -> Data {
+        try SampleStep.sign(
+            steps, round: round, conditions: conditions, network: network,
+            notAfter: SampleNetwork.beginning / 1_000 + 12 * 3_600, nonces: &nonces)
+    }
+
     /// A developer, a buyer, and two devices of the developer's in one project, P101.
     package mutating func settling() -> [Data] {
         [

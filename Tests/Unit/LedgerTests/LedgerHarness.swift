@@ -138,6 +138,25 @@ struct LedgerHarness {
             })
     }
 
+    var logSize: UInt64 { UInt64(history.count) }
+
+    func signed(
+        _ steps: [SampleStep], round: ProtoRound? = nil, conditions: [ProtoCondition] = []
+    ) throws -> Data {
+        var nonces = nonces
+        return try SampleStep.sign(
+            steps, round: round, conditions: conditions, network: network,
+            notAfter: now.rawValue + 3_600, nonces: &nonces)
+    }
+
+    /// - Returns: the first step's entry.
+    @discardableResult
+    mutating func apply(
+        _ steps: [SampleStep], round: ProtoRound? = nil, conditions: [ProtoCondition] = []
+    ) throws -> AppliedTransaction {
+        try apply(bytes: signed(steps, round: round, conditions: conditions))
+    }
+
     /// Takes bytes through decoding, signatures and rules.
     @discardableResult
     mutating func apply(bytes: Data) throws -> AppliedTransaction {
@@ -149,8 +168,8 @@ struct LedgerHarness {
         do {
             let applied = try execution.apply(transaction)
             #expect(applied.index == LogIndex(UInt64(history.count)))
-            history.append(applied)
-            for signer in transaction.signers {
+            history += execution.applied[count...]
+            for signer in transaction.steps.flatMap(\.signers) {
                 nonces[signer.key] = max(nonces[signer.key] ?? 0, signer.nonce.rawValue)
             }
             return applied

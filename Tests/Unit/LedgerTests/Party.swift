@@ -27,6 +27,12 @@ struct Party {
     }
 
     func acting(for other: Party) -> Party { Party(account: other.account, keys: keys) }
+
+    func step(_ action: Action, refersBack: UInt32 = 0) -> SampleStep {
+        SampleStep(action, as: account, by: keys, refersBack: refersBack)
+    }
+
+    var endRound: SampleStep { step(.endRound(ProtoEndRound())) }
 }
 
 let secondsPerDay: UInt64 = 86_400

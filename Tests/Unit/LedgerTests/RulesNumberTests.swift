@@ -22,6 +22,7 @@ struct RulesNumberTests {
         8: [29, 55, 56, 57, 116, 117],
         9: [30, 58, 99, 100],
         10: [31, 59, 60, 61],
+        11: [62],
     ]
 
     @Test("An action is refused until its rules are in force", arguments: ActionName.allCases)

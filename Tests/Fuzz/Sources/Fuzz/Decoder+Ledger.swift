@@ -66,15 +66,29 @@ extension Decoder {
 
     static let transaction = Decoder(name: "transaction") { bytes in
         guard let read = try? Transaction(decoding: Data(bytes), network: network) else { return }
-        var envelope = ProtoSignedTransaction()
-        envelope.body = read.body.canonicalBytes
-        envelope.signatures = read.signatures.map { Data($0.bytes) }
-        if !read.reads.isEmpty { envelope.reads = .init(read.reads) }
+        let steps = read.steps.map { step in
+            var envelope = ProtoSignedTransaction()
+            envelope.body = step.body.canonicalBytes
+            envelope.signatures = step.signatures.map { Data($0.bytes) }
+            if !step.reads.isEmpty { envelope.reads = .init(step.reads) }
+            return envelope
+        }
+        let envelope = read.isGroup ? .with { $0.steps = steps } : steps[0]
         precondition(envelope.canonicalBytes.elementsEqual(bytes))
+        precondition(Transaction.submissions(ofEntries: read.steps.map(\.bytes)) == [read.bytes])
         try? read.checkSignatures()
     } corpus: {
-        transactions.map { Array($0) }
+        (transactions + [group]).map { Array($0) }
     }
+
+    private static let group: Data = {
+        var network = SampleNetwork()
+        let request = SampleNetwork.commit(.request, to: [2])
+        let steps = (0...1).map { SampleStep(request, as: 3, by: ["buyer"], refersBack: $0) }
+        let conditions = [SampleNetwork.unchanged(.documents, 3, since: 4)]
+        return (try? network.signed(steps, round: SampleNetwork.round(0), conditions: conditions))
+            ?? Data()
+    }()
 
     /// A state with two accounts, two devices and 100 D-RECs; libFuzzer runs one thread.
     private nonisolated(unsafe) static let inhabited: BlockExecution = {
@@ -147,7 +161,8 @@ extension Decoder {
                 $0.logRoot = hash("log")
                 $0.stateRoot = hash("state")
             }.canonicalBytes
-        $0.transactions = Array(transactions.prefix(3))
+        let steps = (try? ProtoSignedTransaction(serializedBytes: group))?.steps ?? []
+        $0.transactions = transactions.prefix(3) + steps.map(\.canonicalBytes)
     }
 
     static let block = Decoder(name: "block") { bytes in
@@ -157,9 +172,12 @@ extension Decoder {
         else { return }
         var again = ProtoBlock()
         again.header = header.canonicalBytes
-        for bytes in block.transactions {
+        guard let submissions = Transaction.submissions(ofEntries: block.transactions) else {
+            return
+        }
+        for bytes in submissions {
             guard let read = try? Transaction(decoding: bytes, network: network) else { return }
-            again.transactions.append(read.bytes)
+            again.transactions += read.steps.map(\.bytes)
         }
         precondition(again.canonicalBytes.elementsEqual(bytes))
     } corpus: {
