@@ -92,6 +92,26 @@ class DeviceTests(RunningNetwork):
             self.assertIn("has the same place", register("pump-3", "5", *owner, code=REFUSED))
         self.drec("device", "take-over", pumps[0], *buyer)
 
+    def test_a_small_plant_is_not_registered_twice_but_a_series_goes_in(self):
+        _, owner = self.register("developer")
+
+        def reasons(*rows, code=0):
+            lines = "".join(f"{name},{latitude},{serial},37.9,4,KEN,2022-03-03\n" for name, latitude, serial in rows)
+            file = self.write("small.csv", "name,lat,meterSerial,lon,kW,country,since\n" + lines)
+            refused = self.rows("device", "import", file, *owner, code=code)["refused"]
+            return [row["reason"].partition(" has the same place")[0] for row in refused]
+
+        self.assertEqual(reasons(("Roof-01", "0.12345", ""), ("barn", "0.13345", "B-1")), [])
+        roof = self.json("device", "list", "--owner", owner[3], "--external-id", "Roof-01", *owner)["items"][0]["id"]
+        for repetition in ("clinic", "0.123451", ""), ("clinic", "0.12345", "C-1"), ("roof 1", "0.1", ""):
+            self.assertEqual(reasons(repetition, code=REFUSED), [f"{roof} of {owner[3]}"])
+        self.assertEqual(reasons(("north", "0.14345", ""), ("south", "0.14345", ""), code=REFUSED), ["Line 2"])
+
+        # Another meter, another position, or the position of a whole village.
+        self.assertEqual(reasons(("stable", "0.13345", "B-2"), ("Roof-02", "0.12395", "")), [])
+        self.assertEqual(reasons(*[(name, "0.15345", "") for name in ("Amina", "Joseph", "Grace")]), [])
+        self.assertEqual(reasons(("Peter", "0.15345", "")), [])
+
     def test_a_small_device_is_placed_coarsely(self):
         device = self.device(self.developer, "small")
         self.drec("device", "update", device, "--capacity-kw", "5", *self.developer)

@@ -25,6 +25,7 @@ package struct DeviceImport {
     let updates: Bool
     private let notify: (DeviceOutcome) -> Void
     private var twins: DeviceTwins
+    private var series: DeviceSeries = .init()
     /// The first organisation of the platform that a row named.
     private var organisation: String?
     /// Changes that are not sent yet: each is a transaction, and many share a request.
@@ -65,6 +66,11 @@ package struct DeviceImport {
     ) async throws {
         let found = if let ahead { ahead } else { try await lookup(items).run() }
         (resolved, twins.prepared, ahead) = (found.devices, found.twins, nil)
+        if !acceptsDoubts {
+            try await series.prepare(
+                items.compactMap { try? $0.get() },
+                isNew: { found.devices[$0.externalID]??.id == nil }, twins, signer)
+        }
         var candidates: [Candidate] = []
         for item in items {
             switch item {
@@ -152,7 +158,9 @@ package struct DeviceImport {
         if let twin { doubts.append(twin.doubt) }
         let wasSold = twin?.isSold == true
         if wasSold { doubts.append(Phrase("It was sold, and its buyer can take it over.")) }
-        if doubts.isEmpty, let repeated = twins.claim(row.details, for: row) { doubts = [repeated] }
+        if doubts.isEmpty, let repeated = twins.claim(row.details, for: row) ?? series.claim(row) {
+            doubts = [repeated]
+        }
         guard !doubts.isEmpty else { return false }
         refuse(
             row,

@@ -51,11 +51,20 @@ struct DeviceTwins {
             rows[likeness] = (row.line, row.externalID)
             return nil
         }
-        return Phrase(
+        return Self.doubt(line: first.line)
+    }
+
+    static func doubt(line: Int) -> Phrase {
+        Phrase(
             """
             Line {line} has the same place, size and commissioning date: a device is registered \
             only once.
-            """, ["line": String(first.line)])
+            """, ["line": String(line)])
+    }
+
+    /// The owner's active devices of a likeness.
+    func series(of likeness: PlantLikeness) async throws -> [Twin] {
+        try await devices(of: likeness).filter(isInSeries)
     }
 
     /// The registered device that these details may repeat.
@@ -88,12 +97,13 @@ struct DeviceTwins {
         return doubts + [twin.doubt]
     }
 
-    /// Below 10 kW the owner's active devices do not count, since they may be one series. A closed
-    /// or sold one does: its past energy could be submitted again.
+    /// Below 10 kW the owner's active devices are left to ``DeviceSeries``. A closed or sold one
+    /// counts: its past energy could be submitted again.
     private func repeats(_ twin: Twin, _ details: ProtoDeviceDetails) -> Bool {
-        let isInSeries: Bool = twin.owner == owner && twin.isActive
-        return details.capacityWatts >= PlantLikeness.distinctWatts || !isInSeries
+        details.capacityWatts >= PlantLikeness.distinctWatts || !isInSeries(twin)
     }
+
+    private func isInSeries(_ twin: Twin) -> Bool { twin.owner == owner && twin.isActive }
 
     private func devices(of likeness: PlantLikeness) async throws -> [Twin] {
         if let found = prepared[likeness] { return found }
