@@ -1,4 +1,3 @@
-import Commands
 import Explorer
 import FairShares
 import Foundation
@@ -6,6 +5,8 @@ import Logging
 import NodeAPI
 import OffChainStore
 import Testing
+
+@testable import Commands
 
 /// What a node is told by flags, environment and file, and what it says of what is wrong.
 @Suite("A node's configuration")
@@ -69,6 +70,18 @@ struct ConfigurationTests {
         #expect(configuration.publicPort == 11 && configuration.publicHost == "a")
         #expect(configuration.memberPort == 3 && configuration.memberHost == "c")
         #expect(configuration.logLevel == "trace")
+    }
+
+    @Test("A backup does not save that a container listens on all its addresses")
+    func containerHosts() throws {
+        let hosts = ["PUBLIC", "MEMBER", "PORTAL", "METRICS"].map {
+            #""DREC_NODE_\#($0)_HOST": "0.0.0.0""#
+        }
+        _ = try directory.file(
+            "node.json.environment",
+            #"{\#(hosts.joined(separator: ", ")), "DREC_NODE_METRICS_PORT": "9464"}"#)
+        let saved = NodeConfiguration.environmentSettings(of: try written("{}"))
+        #expect(Array(saved.keys) == ["metrics.port"])
     }
 
     @Test("Passwords travel by https, or not at all")

@@ -10,7 +10,9 @@ extension NodeConfiguration {
         "public.members", "portal.mail", "portal.factors",
     ]
     /// A container listens on all its addresses, which would expose a node restored elsewhere.
-    private static let localHosts: Set<String> = ["public.host", "member.host", "portal.host"]
+    private static let localHosts: Set<String> = [
+        "public.host", "member.host", "portal.host", "metrics.host",
+    ]
 
     private static func record(of file: String) -> String { file + ".environment" }
 
