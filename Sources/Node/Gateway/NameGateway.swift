@@ -6,6 +6,11 @@ package import Primitives
 package protocol NameGateway: Sendable {
     /// - Throws: ``GatewayError/notPermitted(_:)`` if the request's signature or pass is invalid.
     func secrets(of owners: [AccountID], for request: NameRequest) async throws -> [OwnerSecrets]
+
+    /// A profile for this node's portal, whose previews have no key; nil if it is not stored.
+    ///
+    /// - Throws: ``GatewayError/notPermitted(_:)`` if the pass is invalid.
+    func profile(_ root: Digest, pass: String) async throws -> [UInt8]?
 }
 
 /// The proof that a caller may ask for secrets.

@@ -199,6 +199,20 @@ class TokenClient(PortalNetwork):
 
         self.call("register_account", self.sign_up("gus", "all"), body=body, status=(403,))
 
+    def test_a_preview_finds_a_small_plant_that_is_registered_already(self):
+        account = self.sign_up("hana")
+
+        def table(name):
+            return self.models.DeviceTable([self.models.DeviceRow(
+                external_id=name, latitude=-0.4321, longitude=35.1234, country_code="KEN", capacity=4,
+                commissioning_date="2020-01-01", device_description="Rooftop Solar", off_taker="School")])
+
+        self.assertEqual(self.upload("register_devices", account, table("Roof")).recorded, 1)
+        preview = self.client.get_httpx_client().post(f"/v1/acting/{account}/dry-run/devices",
+                                                      json=table("School").to_dict())
+        self.assertIn("has the same place", preview.text)
+        self.assertEqual(self.upload("register_devices", account, table("School")).refused, 1)
+
     def test_a_lookup_needs_a_token_of_the_account(self):
         account = self.sign_up("dan", "all")
         self.call("find_device", account, "unknown", status=(404,))

@@ -1,6 +1,7 @@
 package import Gateway
 import Ledger
 import LedgerSchema
+import OffChainStore
 package import Primitives
 import Store
 import Synchronization
@@ -21,7 +22,7 @@ extension NodeGateway: NameGateway {
 
     package var names: (any NameGateway)? { self }
 
-    /// Lets this process's portal get the secrets of all owners. It is valid until the node stops.
+    /// Lets this process's portal get all owners' secrets and profiles, until the node stops.
     package var portalPass: String { nameRegistry.portalPass }
 
     package func secrets(of owners: [AccountID], for request: NameRequest) async throws
@@ -33,6 +34,12 @@ extension NodeGateway: NameGateway {
         // Another node may just have confirmed the account, the key or the delegation.
         try await catchUp()
         return try await secrets(of: owners, forKey: key)
+    }
+
+    package func profile(_ root: Digest, pass: String) async throws -> [UInt8]? {
+        try check(pass: pass)
+        try await awaitErasures()
+        return try await registry { try await profiles.profile(root: root) }.map { Array($0) }
     }
 
     private func secrets(of owners: [AccountID], forKey key: PublicKey?) async throws
@@ -73,11 +80,15 @@ extension NodeGateway: NameGateway {
             }
             return signed.key
         case .portal(let pass):
-            // Hashes are compared, so that the time of the comparison reveals nothing.
-            guard Digest.sha256(Array(pass.utf8)) == .sha256(Array(portalPass.utf8)) else {
-                throw GatewayError.notPermitted("the pass is not that of this node's portal")
-            }
+            try check(pass: pass)
             return nil
+        }
+    }
+
+    private func check(pass: String) throws {
+        // Hashes are compared, so that the time of the comparison reveals nothing.
+        guard Digest.sha256(Array(pass.utf8)) == .sha256(Array(portalPass.utf8)) else {
+            throw GatewayError.notPermitted("the pass is not that of this node's portal")
         }
     }
 

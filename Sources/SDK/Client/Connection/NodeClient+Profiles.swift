@@ -35,11 +35,13 @@ extension NodeClient {
     ///
     /// - Parameter key: of the owner, a delegate or the initiative; others may not read it.
     package func profile(root: Digest, by key: any AccountKey) async throws -> [UInt8]? {
-        // Good for some minutes.
-        let request = try ProfileRequest(
-            root: root, time: clock.now, network: try await network(), signedBy: key)
+        try await profile(root: root, with: NameAccess(key: key))
+    }
+
+    func profile(root: Digest, with access: NameAccess) async throws -> [UInt8]? {
         let answer = try await send(
-            .get, memberURL + MemberResource.profile(root), authorization: request.authorization)
+            .get, memberURL + MemberResource.profile(root),
+            authorization: access.authorization(self, root: root))
         if answer.status == 404 { return nil }
         guard answer.status == 200 else { throw failure(answer, MemberResource.profiles) }
         return answer.bytes

@@ -69,7 +69,7 @@ package struct DeviceImport {
         if !acceptsDoubts {
             try await series.prepare(
                 items.compactMap { try? $0.get() },
-                isNew: { found.devices[$0.externalID]??.id == nil }, twins, signer)
+                isNew: { found.devices[$0.externalID]??.id == nil }, twins, signer.client)
         }
         var candidates: [Candidate] = []
         for item in items {

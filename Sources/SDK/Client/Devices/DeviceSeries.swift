@@ -41,7 +41,7 @@ struct DeviceSeries {
 
     /// Loads the registered devices that the new rows of a batch may repeat.
     mutating func prepare(
-        _ rows: [DeviceRow], isNew: (DeviceRow) -> Bool, _ twins: DeviceTwins, _ signer: Signer
+        _ rows: [DeviceRow], isNew: (DeviceRow) -> Bool, _ twins: DeviceTwins, _ client: NodeClient
     ) async throws {
         let positions: [Trait: Int] = rows.compactMap { Self.position(in: $0.profileValues) }
             .reduce(into: [:]) { $0[$1, default: 0] += 1 }
@@ -53,12 +53,10 @@ struct DeviceSeries {
             wanted += try await twins.series(of: likeness).sorted { $0.id > $1.id }
                 .prefix(max(Self.leastProfiles, count * Self.profilesPerRow))
         }
-        // A preview has no key to read profiles with.
-        guard !wanted.isEmpty, let key = signer.keys.first else { return }
-        let client: NodeClient = signer.client
+        guard !wanted.isEmpty else { return }
         let devices: [DeviceID: V1.Device] = try await client.devices(wanted.map(\.id))
         try await forEachAhead(wanted) { twin in
-            try await Self.values(of: devices[twin.id]?.profileRoot, client, key)
+            try await Self.values(of: devices[twin.id]?.profileRoot, client)
         } take: { twin, values in
             guard let device = devices[twin.id],
                 let likeness = device.details.flatMap(PlantLikeness.init)
@@ -122,13 +120,13 @@ struct DeviceSeries {
         return .position(degrees)
     }
 
-    /// Empty if the profile is erased, or if the key may not read it.
-    private static func values(of root: Digest?, _ client: NodeClient, _ key: any AccountKey)
-        async throws -> [String: String]
+    /// Empty if the profile is erased, or if the client may not read it.
+    private static func values(of root: Digest?, _ client: NodeClient) async throws -> [String:
+        String]
     {
-        guard let root else { return [:] }
+        guard let root, let access = client.nameAccess else { return [:] }
         do {
-            let profile: Profile? = try await client.profile(root: root, by: key).flatMap {
+            let profile: Profile? = try await client.profile(root: root, with: access).flatMap {
                 Profile(parsing: $0)
             }
             return (profile?.fields ?? []).reduce(into: [:]) { $0[$1.name] = $1.value }

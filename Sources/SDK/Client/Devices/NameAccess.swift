@@ -26,12 +26,15 @@ package final class NameAccess: Sendable {
         if case .portalPass(let pass) = proof { pass } else { nil }
     }
 
-    func authorization(_ client: NodeClient) async throws -> String {
+    /// - Parameter root: of the profile that is requested, if not the secrets.
+    func authorization(_ client: NodeClient, root: Digest = NameSecret.requestRoot) async throws
+        -> String
+    {
         switch proof {
         case .portalPass(let pass): "Bearer \(pass)"
         case .key(let key):
             try await ProfileRequest(
-                root: NameSecret.requestRoot, time: client.clock.now, network: client.network(),
+                root: root, time: client.clock.now, network: client.network(),
                 signedBy: key
             ).authorization
         }

@@ -27,11 +27,16 @@ extension MemberRoutes {
         }
     }
 
-    private static func nameRequest(in request: Request) throws -> NameRequest {
-        let header: String = request.headers[.authorization] ?? ""
-        if header.hasPrefix(passPrefix) {
-            return .portal(pass: String(header.dropFirst(passPrefix.count)))
+    static func portalPass(in request: Request) -> String? {
+        guard let header = request.headers[.authorization], header.hasPrefix(passPrefix) else {
+            return nil
         }
+        return String(header.dropFirst(passPrefix.count))
+    }
+
+    private static func nameRequest(in request: Request) throws -> NameRequest {
+        if let pass = portalPass(in: request) { return .portal(pass: pass) }
+        let header: String = request.headers[.authorization] ?? ""
         guard let signed = ProfileRequest(authorization: header, root: NameSecret.requestRoot)
         else { throw Problem.unauthorized }
         return .signed(signed)

@@ -120,6 +120,9 @@ struct MemberRoutes: Sendable {
         ) { request, context in
             let bytes = try await RequestParameters(request, context).found("profile", by: .hash) {
                 root in
+                if let pass = Self.portalPass(in: request) {
+                    return try await gateway.names?.profile(root, pass: pass)
+                }
                 guard let header = request.headers[.authorization],
                     let order = ProfileRequest(authorization: header, root: root)
                 else { throw Problem.unauthorized }
