@@ -14,6 +14,7 @@ from harness.cluster import bare_environment
 from harness.kill_steps import build_library
 from harness.page_text import words
 from harness.portal_client import PASSWORD
+from harness.running_network import APPROVALS
 from harness.settings import DREC
 from harness.vendor_cloud import REGION, VENDORS, VendorCloud
 
@@ -83,6 +84,12 @@ class ConnectedPortal:
         )
         assert result.returncode == 0, result.stdout + result.stderr
         return result.stdout
+
+    def require_approvals(self):
+        self.drec("parameters", "set", *APPROVALS, *self.initiative)
+
+    def waiting(self, device):
+        return self.site.node.ask(f"/v1/devices/{device}")["waitingWattHours"]
 
     def write(self, text):
         path = os.path.join(self.site.folder, "table.csv")

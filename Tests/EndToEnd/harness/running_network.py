@@ -15,6 +15,8 @@ from harness.single_node import Network
 REFUSED, FAILED, FINDINGS, USAGE = 1, 2, 3, 64
 VERDICT_CODES = {"good": 0, "invalid": 1, "damaged": 2, "faulty": 3, "outOfDate": 4}
 #: Beside --production, for tests that can wait for no notice and have old readings.
+#: Parameters under which energy needs an approval, with an allowance that would cover all of it.
+APPROVALS = ("--approvals-from", "1", "--account-allowance-wh", "100000000", "--sponsor-allowance-wh", "100000000")
 TRIAL_PACE = ("--minimum-delay-seconds", "0", "--history-limit-seconds", "316224000")
 
 

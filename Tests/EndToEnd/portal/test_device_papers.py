@@ -6,6 +6,7 @@ import pathlib
 import re
 
 from harness.document_author import DocumentAuthor
+from harness.platform_client import Platform
 from harness.portal_client import Client, PortalNetwork
 from harness.running_network import FAILED
 
@@ -44,6 +45,18 @@ class DevicePaperTests(PortalNetwork):
         self.assertEqual(self.network.get("/v1/transactions?limit=1"), before)
         self.confirm(user, preview)
         self.assertEqual([lot["kilowattHours"] for lot in self.json("lot", "list", "--owner", account)["items"]], [60])
+
+    def test_unapproved_energy_from_the_platforms_api_waits(self):
+        account, owner = self.register("developer")
+        device, api = self.roof(owner), Platform(self.port, self.member("integrator", owner).token())
+        days = [f"{datetime.date.today() - datetime.timedelta(ago)}T00:00:00.000Z" for ago in range(8, 2, -1)]
+        api.send(NAME, "History", (days[0], days[1], 10))
+        api.send(NAME, "Delta", ("", days[2], 20))
+        api.send(NAME, "Delta", ("", days[3], 30))
+        header = "deviceExternalId,type,unit,value,startDate,endDate"
+        api.upload("Reads", f"{header}\n{NAME},History,kWh,40,{days[4]},{days[5]}\n")
+        self.assertEqual(self.json("device", "show", device)["waitingWattHours"], 100_000)
+        self.assertEqual(self.json("lot", "list", "--owner", account)["items"], [])
 
     def test_an_approval_from_before_a_move_keeps_its_first_day_and_can_be_revoked(self):
         (_, owner), (reviewer, auditor) = self.register("developer"), self.register("auditor")

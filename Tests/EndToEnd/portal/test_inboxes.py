@@ -36,6 +36,7 @@ class InboxTests(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.portal = portal = ConnectedPortal(PortalCluster(authorities=1))
+        portal.require_approvals()
         portal.move_to(datetime.date(portal.now.year + 1, 11, 5))
 
     def inbox(self, kind="counters", **settings):
@@ -195,6 +196,17 @@ class InboxTests(unittest.TestCase):
         inbox.link_counters({"Shed": device}, ZONE).write("Shed", dict(rest))
         inbox.do("fetch")
         self.assertEqual(portal.recorded(device), settled(portal, energy))
+
+    def test_unapproved_energy_of_counters_and_payments_waits(self):
+        portal, (roof, counters), payments = self.portal, self.plant("Dairy"), self.inbox("payments")
+        lamp = lantern(portal, "Stall")
+        counters.write("Dairy", counter(portal.sunshine(5), ZONE))
+        counters.do("fetch")
+        payments.pay(payment(1, "Stall", portal.ago(40)))
+        payments.wait()
+        for device in roof, lamp:
+            self.assertGreater(portal.waiting(device), 0)
+            self.assertEqual(portal.waiting(device), sum(portal.recorded(device).values()))
 
     def test_a_daily_counter_records_nothing_and_a_wrong_unit_can_be_corrected(self):
         portal, (device, inbox) = self.portal, self.plant("Mill")

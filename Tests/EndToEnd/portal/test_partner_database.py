@@ -14,7 +14,7 @@ import unittest
 
 from harness import processes
 from harness.portal_client import PortalNetwork
-from harness.running_network import FINDINGS
+from harness.running_network import APPROVALS, FINDINGS
 from harness.settings import DREC
 
 PROGRAMS = next(iter(sorted(glob.glob("/usr/lib/postgresql/*/bin"), reverse=True)), None) or (
@@ -92,7 +92,7 @@ class PartnerDatabaseTests(PortalNetwork):
                          f"'2024-06-{day + 1:02} 00:00+00', {wh})")
 
     def test_readings_come_by_themselves(self):
-        self.device(self.developer, "PUMP")
+        pump = self.device(self.developer, "PUMP")
         query = self.write("reads.sql", QUERY)
         asked = [*self.database.client, "-v", "ON_ERROR_STOP=1", "--csv", "-f"]
         for day in range(1, 6):
@@ -152,6 +152,13 @@ class PartnerDatabaseTests(PortalNetwork):
         self.insert(9, 900_000_000)
         processes.poll("a refused row is told", lambda: self.source("ask", "meters") and "/my/jobs/" in self.note())
         self.assertIn("were refused", self.member("rita", self.developer).ask("GET", "/my")[2])
+
+        # Unapproved energy waits, and spends no allowance.
+        self.drec("parameters", "set", *APPROVALS, *self.initiative)
+        self.insert(10, 4_000)
+        processes.poll("the new row waits", lambda: self.source("ask", "meters")
+                       and self.json("device", "show", pump).get("waitingWattHours"))
+        self.assertEqual((self.json("device", "show", pump)["waitingWattHours"], self.total()), (4_000, 32))
 
         sources = pathlib.Path(self.path("net/node-0/portal/sources.json"))
         self.assertEqual(sources.stat().st_mode & 0o777, 0o600)

@@ -16,6 +16,7 @@ class SourceTests(unittest.TestCase):
     def setUpClass(cls):
         cls.portal = ConnectedPortal(PortalCluster(authorities=1))
         cls.portal.clouds["growatt"].write_override(cls.portal.folder, name="scarce", limits={"callsPerDay": 10})
+        cls.portal.require_approvals()
         cls.portal.move_to(cls.portal.ago(-1))
 
     def setUp(self):
@@ -91,6 +92,11 @@ class SourceTests(unittest.TestCase):
             source.wait()
             self.assertIn(self.cloud.count() - 10 * day, range(1, 11))
         self.assertComplete(*sites)
+
+    def test_unapproved_energy_waits(self):
+        site, _ = self.linked(5)
+        self.assertGreater(self.portal.waiting(site.device), 0)
+        self.assertEqual(self.portal.waiting(site.device), sum(self.portal.settled(site).values()))
 
     def test_a_portal_from_a_backup_repeats_nothing(self):
         portal, node = self.portal, self.portal.site.node
