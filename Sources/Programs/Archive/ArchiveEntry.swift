@@ -1,5 +1,6 @@
 import Foundation
 package import Ledger
+import LedgerSchema
 import Merkle
 package import Primitives
 import SwiftProtobuf
@@ -41,6 +42,12 @@ package struct ArchiveEntry: Sendable {
     var index: UInt64 { receipt.logIndex }
     var body: ProtoTransactionBody { transaction.body }
     var events: [ProtoEvent.OneOf_Event] { receipt.events.compactMap(\.event) }
+
+    var record: TransactionRecord {
+        TransactionRecord(
+            id: transaction.id, index: LogIndex(index), height: Height(receipt.height), body: body,
+            receipt: receipt)
+    }
 
     /// The receipt's commitment to its placements, and the entry that submitted their readings.
     var placed: (count: Int, root: Data, readEntry: UInt64) {

@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 package import Gateway
 package import Ledger
 package import LedgerSchema
@@ -27,6 +27,14 @@ package protocol ListedGateway: LedgerGateway {
 
 extension ListedGateway {
     package var toldCount: ListCount? { nil }
+
+    package func operationState(_ id: Data, of key: PublicKey) -> OperationState {
+        OperationState(entries: UInt64(listedTransactions.count), rules: 11)
+    }
+
+    package func dryRun(steps: [UnsignedStep]) -> [ProtoReceipt] {
+        steps.map { _ in ProtoReceipt() }
+    }
 
     package func accountsAffected(by subject: OversightSubject, isLifted: Bool) -> [AccountID:
         UInt64]

@@ -95,6 +95,9 @@ import Verifier
         table["/v1/read-summaries"] = ("/v1/read-summaries?ids=0", forAMoment)
         table["/v1/keys"] = ("/v1/keys?ids=\(hash(0x44))", forAMoment)
         table["/v1/keys/{id}"] = ("/v1/keys/\(hash(0x44))", forAMoment)
+        table["/v1/keys/{id}/operations/{operation}"] = (
+            "/v1/keys/\(hash(0x44))/operations/\(String(repeating: "a", count: 32))", "no-store"
+        )
         table["/v1/evidence/{id}"] = ("/v1/evidence/0", forAMoment)
         table["/v1/authority-changes/{id}"] = ("/v1/authority-changes/9", forAMoment)
         return table

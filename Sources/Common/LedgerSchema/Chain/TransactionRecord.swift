@@ -8,6 +8,7 @@ package struct TransactionRecord: Sendable {
     package let id: Digest
     package let index: LogIndex
     package let height: Height
+    /// With its reference to an earlier step resolved, so not always as it was signed.
     package let body: ProtoTransactionBody
     package let receipt: ProtoReceipt
 
@@ -43,6 +44,7 @@ extension TransactionRecord: NumberedItem {
         Field("signers", "Signed by", .list(.record(signer))) { $0.body.signers }
         Field("readsRoot", "Root of the readings", .hashOrNone) { $0.body.readsRoot }
         Field("readsCount", "Readings", .small) { $0.body.readsCount }
+        stepFields.of { $0 }
     }
 
     private static let signer = Fields<ProtoSigner> {

@@ -40,7 +40,8 @@ final class Inbox: Sendable {
 
     private struct Pending {
         let verdict: PendingDecision
-        let submissionHash: Digest
+        /// Of each step.
+        let submissionHashes: [Digest]
         let signers: [PublicKey]
         let size: Int
         let lease: ShareBook.Lease
@@ -79,9 +80,10 @@ final class Inbox: Sendable {
                 dropped += 1
                 return .full
             }
-            let signers = transaction.signers.map(\.key)
+            let signers = transaction.steps.flatMap(\.signers).map(\.key)
             pending[transaction.id] = Pending(
-                verdict: PendingDecision(), submissionHash: transaction.submissionHash,
+                verdict: PendingDecision(),
+                submissionHashes: transaction.steps.map(\.submissionHash),
                 signers: signers, size: size, lease: lease)
             for key in signers { self.signers[key, default: 0] += 1 }
             bytes += size
@@ -131,7 +133,7 @@ final class Inbox: Sendable {
 
     /// Bytes that a waiting transaction holds: what was sent, and the reads unpacked.
     static func size(of transaction: Transaction) -> Int {
-        transaction.bytes.count + transaction.reads.count * MemoryLayout<ReadRow>.stride
+        transaction.bytes.count + transaction.readCount * MemoryLayout<ReadRow>.stride
     }
 
     /// Takes in anything else; nothing after ``close()``.
@@ -200,9 +202,8 @@ final class Inbox: Sendable {
 
     /// Whether this very submission waits: the id alone says nothing about the signatures.
     func holds(_ transaction: Transaction) -> Bool {
-        state.withLock {
-            $0.pending[transaction.id]?.submissionHash == transaction.submissionHash
-        }
+        let pending: [Digest]? = state.withLock { $0.pending[transaction.id]?.submissionHashes }
+        return pending?.elementsEqual(transaction.steps.lazy.map(\.submissionHash)) ?? false
     }
 
     /// Whether a key signs a transaction that waits, and so was vouched for.

@@ -56,7 +56,7 @@ final class KnownSigners: Sendable {
     ///
     /// Keys that a transaction registers are unknown yet, and so is a takeover key; one signer that
     /// is known, or signs a transaction that waits, vouches for the others. The rules judge the
-    /// rest.
+    /// rest. In a group the first step vouches for the others, whose keys it may register.
     ///
     /// - Returns: the first signer whose key is in force; nil where a takeover key vouches.
     @discardableResult
@@ -83,8 +83,9 @@ final class KnownSigners: Sendable {
             }
         }
         let position = removed ?? 0
-        throw Refusal(
+        let refusal: Refusal = Refusal(
             removed == nil ? .unknownKey : .keyRemoved, "signers[\(position)].public_key",
             transaction.signers[position].key.hex)
+        throw transaction.isGroup ? refusal.within("steps[0]") : refusal
     }
 }

@@ -20,9 +20,11 @@ struct Admission: Sendable {
 
     /// A small transaction takes more room in tables and queues than its bytes.
     static func weight(of transaction: Transaction) -> Int {
-        max(Inbox.size(of: transaction), 4_000)
+        transaction.steps.reduce(0) { $0 + max(Inbox.size(of: $1), 4_000) }
     }
 
+    /// A group's sender pays for all of its steps.
+    ///
     /// - Parameters:
     ///   - sender: the account of a key whose signature has been checked.
     ///   - isForwarded: true if it comes from a peer. Such documents count apart, so that they
@@ -32,22 +34,32 @@ struct Admission: Sendable {
         async throws
     {
         let now: Timestamp = Timestamp(time() / 1_000)
-        if case .commitDocument(let action) = transaction.body.action, !action.commitment.isEmpty {
-            let author: AccountID = AccountID(transaction.body.account)
-            if action.thread > 0 {
-                let count: Int = try await store.read {
-                    try $0.documents([
-                        .documentThread: .number(action.thread - 1),
-                        .documentAuthor: .number(author.rawValue),
-                    ]).count
-                }
-                try shares.check(stored: count + 1, of: .threadDocuments)
-            }
+        let documents: [ProtoTransactionBody] = transaction.steps.map(\.body).filter {
+            !$0.commitDocument.commitment.isEmpty
+        }
+        let byAuthor: [UInt64: [ProtoTransactionBody]] = .init(grouping: documents, by: \.account)
+        for (author, bodies) in byAuthor { try await checkThreads(of: bodies, by: author) }
+        for (author, bodies) in byAuthor {
             // Anybody can name any author, so the share is the sender's for that author.
-            let client: AccountID = isForwarded ? Self.unknownSender : author
-            try shares.spend(of: .documents, for: .account(sender), client: client, at: now)
+            let client: AccountID = isForwarded ? Self.unknownSender : AccountID(author)
+            try shares.spend(
+                bodies.count, of: .documents, for: .account(sender), client: client, at: now)
         }
         try shares.spend(
             Self.weight(of: transaction), of: .transactions, for: .account(sender), at: now)
+    }
+
+    /// A thread that the group itself starts cannot get more documents than a group has steps.
+    private func checkThreads(of documents: [ProtoTransactionBody], by author: UInt64) async throws
+    {
+        for (thread, new) in Dictionary(grouping: documents, by: \.commitDocument.thread)
+        where thread > 0 {
+            let count: Int = try await store.read {
+                try $0.documents([
+                    .documentThread: .number(thread - 1), .documentAuthor: .number(author),
+                ]).count
+            }
+            try shares.check(stored: count + new.count, of: .threadDocuments)
+        }
     }
 }

@@ -1,7 +1,8 @@
 import FairShares
-import Foundation
+package import Foundation
 package import Gateway
 package import Ledger
+package import LedgerSchema
 package import Primitives
 import Replica
 import Store
@@ -28,8 +29,7 @@ extension NodeGateway {
                 await Task.yield()
             }
             do {
-                let bytes = Data(bytes)
-                let transaction = try Transaction(decoding: bytes, network: network.hash)
+                let transaction = try Transaction(decoding: Data(bytes), network: network.hash)
                 results.append(.success(transaction.id))
                 if inbox.holds(transaction) { continue }
                 // Of those who are known nothing has to be looked up: the driver finds what is
@@ -38,7 +38,7 @@ extension NodeGateway {
                 if sender == nil {
                     // One of those before it may register its key.
                     handIn(&ready, &results)
-                    let found: Lookup = try await lookUpByNow(transaction, bytes, &caughtUp)
+                    let found: Lookup = try await lookUpByNow(transaction, &caughtUp)
                     if found.isFinal { continue }
                     sender = found.signer?.account
                 }
@@ -83,13 +83,13 @@ extension NodeGateway {
     /// Whether a transaction is final, and else who has signed it.
     private typealias Lookup = (isFinal: Bool, signer: KnownSigners.Signer?)
 
-    /// As ``lookUp(_:_:)``; where nobody has signed whom the state knows, in a state that is known
+    /// As ``lookUp(_:)``; where nobody has signed whom the state knows, in a state that is known
     /// to be up to date.
     private func lookUpByNow(
-        _ transaction: Transaction, _ bytes: Data, _ caughtUp: inout Result<Void, any Error>?
+        _ transaction: Transaction, _ caughtUp: inout Result<Void, any Error>?
     ) async throws -> Lookup {
         do {
-            return try await lookUp(transaction, bytes)
+            return try await lookUp(transaction)
         } catch let refusal as Refusal where refusal.code == .unknownKey && peering != nil {
             // Registered by a block that another node has, and this one not yet?
             if caughtUp == nil {
@@ -101,19 +101,22 @@ extension NodeGateway {
                 }
             }
             try caughtUp?.get()
-            return try await lookUp(transaction, bytes)
+            return try await lookUp(transaction)
         }
     }
 
     /// Whether these very bytes are final; the same answer as when they became so.
     ///
     /// - Throws: a refusal where nobody has signed whom the state knows.
-    private func lookUp(_ transaction: Transaction, _ bytes: Data) async throws -> Lookup {
+    private func lookUp(_ transaction: Transaction) async throws -> Lookup {
         let vouched = transaction.signers.contains { inbox.hasSigner($0.key) }
         let count = signers.changeCount
         let found = try await read { access -> Lookup in
             if let index = try access.index(of: transaction.id) {
-                return (try access.transactionBytes(at: index) == bytes, nil)
+                let isSame: Bool = try zip(index.rawValue..., transaction.steps).allSatisfy {
+                    try access.transactionBytes(at: LogIndex($0)) == $1.bytes
+                }
+                return (isSame, nil)
             }
             do {
                 return (false, try KnownSigners.require(of: transaction, access))
@@ -167,6 +170,16 @@ extension NodeGateway {
     }
 
     package func refusal(of id: Digest) async -> Refusal? { inbox.verdict(of: id)?.refusal }
+
+    package func operationState(_ id: Data, of key: PublicKey) async throws -> OperationState {
+        try await readNow { try $0.operationState(id, of: key, at: $1) }
+    }
+
+    package func dryRun(steps: [UnsignedStep]) async throws -> [ProtoReceipt] {
+        let network: Digest = network.hash
+        return try await readNow { try $0.dryRun(steps: steps, network: network, at: $1) }
+            .map(\.receipt)
+    }
 
     package func dryRun(
         reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads] = [],

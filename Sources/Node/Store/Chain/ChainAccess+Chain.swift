@@ -122,7 +122,7 @@ extension ChainAccess {
             let receipt = try? ProtoReceipt(serializedBytes: receiptBytes)
         else { throw StoreError.damaged("entry \(index)") }
         return TransactionRecord(
-            id: id, index: index, height: Height(unsigned(row[1])), body: body,
+            id: id, index: index, height: Height(unsigned(row[1])), body: body.resolved(at: index),
             receipt: receipt)
     }
 

@@ -114,6 +114,7 @@ extension ChainAccess {
 
     /// The accounts whose history an entry belongs to, each once.
     private func accounts(of applied: AppliedTransaction) -> [UInt64] {
+        guard !applied.transaction.body.endsRound else { return [] }
         var accounts = [applied.transaction.body.account]
         for event in applied.receipt.events {
             // Mostly two or three of them.

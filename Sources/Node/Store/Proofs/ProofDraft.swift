@@ -123,6 +123,6 @@ extension ChainAccess {
                 index: index.rawValue, body: envelope.body,
                 signatures: envelope.signatures.compactMap { Signature(bytes: $0) },
                 receipt: receiptBytes, inclusion: []),
-            body: body, receipt: receipt, byteCount: bytes.count)
+            body: body.resolved(at: index), receipt: receipt, byteCount: bytes.count)
     }
 }

@@ -15,7 +15,7 @@ package struct ActivityView {
     package init(model: ActivityModel) { self.model = model }
 
     var page: PortalPage {
-        let kinds = ActionName.allCases.map {
+        let kinds = ActionName.allCases.filter { $0 != .endRound }.map {
             (value: $0.urlText, name: $0.described.type.phrase.localized)
         }
         let filter = HTML.FormField(

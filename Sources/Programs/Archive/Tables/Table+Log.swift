@@ -15,11 +15,7 @@ extension Table {
             .word("action") { $0.body.action.map { ActionName($0) } },
             .text("id") { $0.transaction.id.hex },
             .word("channel") { $0.body.channel },
-            .text("data", isOptional: true) { entry in
-                // It would repeat the table of devices at many times its size.
-                if case .registerDevices = entry.body.action { return nil }
-                return entry.body.action.map { text(CanonicalJSON($0)) }
-            },
+            .text("data", isOptional: true) { data(of: $0).map(text) },
         ], rows: { [$0] })
 
     static let events: Table = Table(
@@ -29,6 +25,19 @@ extension Table {
             .text("kind") { $0.element.described.name.rawValue },
             .text("data") { text(CanonicalJSON($0.element)) },
         ], rows: { Array($0.events.enumerated()) })
+
+    /// The action, and the members that only steps and rounds have. No action has members of those
+    /// names, and entries from before rules 11 have none, so their rows stay as they were.
+    private static func data(of entry: ArchiveEntry) -> CanonicalJSON? {
+        var members: [String: CanonicalJSON] =
+            CanonicalJSON(entry.record, as: TransactionRecord.stepFields).object ?? [:]
+        switch entry.body.action {
+        // It would repeat the table of devices at many times its size.
+        case .registerDevices, nil: break
+        case .some(let action): members.merge(CanonicalJSON(action).object ?? [:]) { $1 }
+        }
+        return members.isEmpty ? nil : .object(members)
+    }
 
     private static func text(_ json: CanonicalJSON) -> String {
         String(decoding: json.canonicalBytes, as: UTF8.self)

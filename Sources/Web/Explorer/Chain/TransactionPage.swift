@@ -80,7 +80,8 @@ struct TransactionPage: Sendable {
             title: Phrase(verbatim: "\(title.localized), \(action)"),
             heading: "\(sentence) \(HTML.badge(tr("Final"), .good))",
             body: """
-                \(HTML.lead(lead))\(statement)\(HTML.section(tr("What it changed"), effects))
+                \(HTML.lead(lead))\(group(of: record))\(statement)\
+                \(HTML.section(tr("What it changed"), effects))
                 \(HTML.folded(tr("What was requested, in full"), asked))
                 \(HTML.folded(tr("Signature, hashes and proof"), facts(record, account: account)))
                 """,
@@ -88,6 +89,23 @@ struct TransactionPage: Sendable {
             path: isEntry ? "/entries/\(index.rawValue)" : "/transactions/\(record.id)",
             commands: [isEntry ? "drec show '\(index)'" : "drec show \(record.id)"],
             lifetime: isEntry ? .numbered : .final)
+    }
+
+    /// Empty unless the entry is a step of a group.
+    private func group(of record: TransactionRecord) -> HTML {
+        guard record.body.hasGroup else { return .empty }
+        let entries: Range<UInt64> = record.groupEntries
+        return .paragraph(
+            tr(
+                """
+                This is step {position} of {steps} in a group. Entries {first} to {last} were \
+                signed and recorded together.
+                """,
+                [
+                    "position": record.body.group.position + 1, "steps": record.body.group.steps,
+                    "first": HTML.link(entry: LogIndex(entries.lowerBound)),
+                    "last": HTML.link(entry: LogIndex(entries.upperBound - 1)),
+                ]))
     }
 
     private func asked(

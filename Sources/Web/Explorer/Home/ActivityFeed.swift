@@ -19,7 +19,7 @@ struct ActivityFeed {
     /// Whether visitors want to know of it: keys and who may use them change all the time.
     static func isNews(_ record: TransactionRecord) -> Bool {
         switch record.body.action {
-        case .changeKeys, .changeDelegation, .takeOver, .commitProfile: false
+        case .changeKeys, .changeDelegation, .takeOver, .commitProfile, .endRound: false
         default: true
         }
     }

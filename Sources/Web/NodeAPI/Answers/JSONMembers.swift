@@ -7,20 +7,29 @@ import Wire
 /// A JSON object in a body that has exactly the members it should have.
 struct JSONMembers {
     private let members: [String: CanonicalJSON]
+    /// The object's place in the body.
+    private let pointer: String
 
     /// - Throws: ``Problem`` when it is no object, or has other members.
     init(parsing bytes: [UInt8], names: Set<String>) throws {
-        let json: CanonicalJSON
-        do {
-            json = try CanonicalJSON(parsing: bytes, limit: MemberRoutes.jsonLimit)
-        } catch {
+        try self.init(Self.json(bytes, limit: MemberRoutes.jsonLimit), names: names)
+    }
+
+    init(_ json: CanonicalJSON, at pointer: String = "#", names: Set<String>) throws {
+        guard let members = json.object else {
+            throw Problem.badBody(pointer, "It is not an object.")
+        }
+        for name in members.keys.sorted() where !names.contains(name) {
+            throw Problem.badBody("\(pointer)/\(name)", "The member is unknown.")
+        }
+        (self.members, self.pointer) = (members, pointer)
+    }
+
+    static func json(_ bytes: [UInt8], limit: Int) throws -> CanonicalJSON {
+        guard let json = try? CanonicalJSON(parsing: bytes, limit: limit) else {
             throw Problem.badBody("#", "It is not JSON, or it has fractions or duplicate names.")
         }
-        guard let members = json.object else { throw Problem.badBody("#", "It is not an object.") }
-        for name in members.keys.sorted() where !names.contains(name) {
-            throw Problem.badBody("#/\(name)", "The member is unknown.")
-        }
-        self.members = members
+        return json
     }
 
     func has(_ name: String) -> Bool { members[name] != nil }
@@ -32,10 +41,10 @@ struct JSONMembers {
         _ name: String, _ wanted: String, _ read: (CanonicalJSON) -> Value?
     ) throws -> Value {
         guard let json = members[name] else {
-            throw Problem.badBody("#/\(name)", "The member is missing.")
+            throw Problem.badBody("\(pointer)/\(name)", "The member is missing.")
         }
         guard let value = read(json) else {
-            throw Problem.badBody("#/\(name)", "It must be \(wanted).")
+            throw Problem.badBody("\(pointer)/\(name)", "It must be \(wanted).")
         }
         return value
     }
@@ -69,9 +78,9 @@ struct DryRunOrder {
     /// From the optional member `gradeAfterWattHours`, which asks for grades instead of refusals.
     var spentAllowance: UInt64?
 
-    init(parsing bytes: [UInt8]) throws {
+    init(_ json: CanonicalJSON) throws {
         let members = try JSONMembers(
-            parsing: bytes,
+            json,
             names: [
                 "account", "reads", "replaces", "deferred", "attested", "devices",
                 "gradeAfterWattHours",
@@ -91,7 +100,7 @@ struct DryRunOrder {
         }
         let columns = try members.value("reads", "columns of reads") { json in
             let columns = try? ProtoReadColumns(jsonUTF8Data: Data(json.canonicalBytes))
-            return columns.flatMap { $0.hasKindsOf32Bits ? $0 : nil }
+            return columns.flatMap { $0.hasEnumsOf32Bits ? $0 : nil }
         }
         let limit = LedgerLimits.readsPerTransaction
         guard (1...limit).contains(columns.device.count) else {
@@ -116,7 +125,7 @@ struct DryRunOrder {
             ) { json in
                 let list = try? ProtoReplacedReads.array(fromJSONUTF8Bytes: json.canonicalBytes)
                 guard let list, list.count <= LedgerLimits.replacedEntries,
-                    list.allSatisfy(\.recorded.hasKindsOf32Bits)
+                    list.allSatisfy(\.hasEnumsOf32Bits)
                 else { return nil }
                 return list
             }

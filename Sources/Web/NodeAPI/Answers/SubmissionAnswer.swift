@@ -9,9 +9,10 @@ import Wire
 
 /// What is answered about one transaction that was submitted.
 enum SubmissionAnswer {
-    case final(TransactionRecord)
+    /// With the other steps of its group, if it has one.
+    case final(TransactionRecord, later: [TransactionRecord])
     /// The same for those who do not want to know what it did.
-    case settled(Digest, TransactionPlace)
+    case settled(Digest, TransactionPlace, later: [Digest])
     /// Nothing is certain yet. With a problem there is nothing to wait for either: the rules refuse
     /// it as things stand, and others have it.
     case received(Digest, Problem?)
@@ -34,33 +35,49 @@ enum SubmissionAnswer {
             do {
                 id = try result.get()
             } catch let refusal as Refusal where refusal.code == .alreadyFinal {
-                let envelope = try ProtoSignedTransaction(
-                    canonical: Data(bytes), limit: LedgerLimits.transactionBytes)
-                id = Digest.tagged(.transaction, Array(envelope.body))
+                id = try Self.ids(in: bytes).first ?? .zero
                 limit = 0
                 guard try await gateway.transaction(id) != nil else { throw refusal }
             }
-            self = try await SubmissionAnswer(id, preferences, withinMilliseconds: limit, gateway)
+            let later: [Digest] =
+                Self.isGroup(bytes) ? Array(try Self.ids(in: bytes).dropFirst()) : []
+            self = try await SubmissionAnswer(
+                id, later: later, preferences, withinMilliseconds: limit, gateway)
         } catch {
             self = .problem(Problem(error))
         }
     }
 
     private init(
-        _ id: Digest, _ preferences: Preferences, withinMilliseconds limit: Int,
+        _ id: Digest, later: [Digest], _ preferences: Preferences, withinMilliseconds limit: Int,
         _ gateway: any LedgerGateway
     ) async throws {
         do {
             if preferences.isMinimal {
                 let settled = try await gateway.settled(id, withinMilliseconds: limit)
-                self = settled.map { .settled(id, $0.place) } ?? .received(id, nil)
+                self = settled.map { .settled(id, $0.place, later: later) } ?? .received(id, nil)
+            } else if let record = try await gateway.final(id, withinMilliseconds: limit) {
+                let entries: [UInt64] = later.isEmpty ? [] : Array(record.groupEntries.dropFirst())
+                self = .final(
+                    record, later: entries.isEmpty ? [] : try await gateway.items(entries))
             } else {
-                let record = try await gateway.final(id, withinMilliseconds: limit)
-                self = record.map { .final($0) } ?? .received(id, nil)
+                self = .received(id, nil)
             }
         } catch let error as GatewayError {
             guard case .refusedForNow = error else { throw error }
             self = .received(id, Problem(error))
+        }
+    }
+
+    /// A canonical group starts with the tag of `steps`, and nothing else does.
+    static func isGroup(_ bytes: [UInt8]) -> Bool { bytes.first == 0x22 }
+
+    /// The ids of a group's steps, or the one of a single transaction.
+    private static func ids(in bytes: [UInt8]) throws -> [Digest] {
+        let envelope: ProtoSignedTransaction = try .init(
+            canonical: Data(bytes), limit: LedgerLimits.groupBytes)
+        return (envelope.steps.isEmpty ? [envelope] : envelope.steps).map {
+            Digest.tagged(.transaction, Array($0.body))
         }
     }
 
@@ -74,12 +91,17 @@ enum SubmissionAnswer {
 
     var json: CanonicalJSON {
         switch self {
-        case .final(let record): return CanonicalJSON(final: record)
-        case .settled(let id, let place):
-            return [
-                "id": .id(id), "status": "final", "entry": .unsigned(place.index.rawValue),
-                "block": .unsigned(place.height.rawValue),
-            ]
+        case .final(let record, let later):
+            return Self.joining(
+                CanonicalJSON(final: record), later.map { CanonicalJSON(final: $0) })
+        case .settled(let id, let place, let later):
+            func json(_ id: Digest, _ position: UInt64) -> CanonicalJSON {
+                [
+                    "id": .id(id), "status": "final", "block": .unsigned(place.height.rawValue),
+                    "entry": .unsigned(place.index.rawValue + position),
+                ]
+            }
+            return Self.joining(json(id, 0), zip(later, 1...).map(json))
         case .received(let id, let problem):
             var members: [String: CanonicalJSON] = ["id": .id(id), "status": "received"]
             if let problem { members["problem"] = problem.json }
@@ -88,10 +110,14 @@ enum SubmissionAnswer {
         }
     }
 
+    private static func joining(_ first: CanonicalJSON, _ later: [CanonicalJSON]) -> CanonicalJSON {
+        later.isEmpty ? first : first.with(["laterSteps": .array(later)])
+    }
+
     private var id: Digest? {
         switch self {
-        case .final(let record): record.id
-        case .settled(let id, _), .received(let id, _): id
+        case .final(let record, _): record.id
+        case .settled(let id, _, _), .received(let id, _): id
         case .problem: nil
         }
     }

@@ -31,6 +31,14 @@ extension OpenAPI {
             optional: [
                 "reads", "replaces", "deferred", "attested", "devices", "gradeAfterWattHours",
             ]),
+        "UnsignedSteps": .object([
+            "steps": .list(
+                .object(
+                    [
+                        "body": .open("TransactionBody in Protobuf's JSON. Nonces are ignored."),
+                        "reads": .open("ReadColumns in Protobuf's JSON."),
+                    ], optional: ["reads"]))
+        ]),
         "SampleQuery": .object(
             [
                 "plan": .anyOf(["InspectionPlan", "ProtobufInspectionPlan"]), "seed": .hash,

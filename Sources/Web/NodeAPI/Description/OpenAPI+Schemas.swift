@@ -27,20 +27,16 @@ extension OpenAPI {
                 "help": .text("The path of the manual's section about a refusal."),
             ], optional: ["refusal", "limit", "excess", "history", "help"]),
         "Genesis": .open("The founding document, exactly as in its file."),
-        "FinalTransaction": Shape(TransactionRecord.fields.type).with([
-            "status": .words(["final"]), "action": .orNull(.anyOf(actionNames)),
-            "events": .list(.anyOf(eventNames)),
-        ]),
-        "SettledTransaction": .object([
-            "id": .hash, "status": .words(["final"]), "entry": .number, "block": .number,
-        ]),
+        "FinalTransaction": finalTransaction,
+        "FinalGroup": finalTransaction.with(["laterSteps": .list(.ref("FinalTransaction"))]),
+        "SettledTransaction": settledTransaction,
+        "SettledGroup": settledTransaction.with(["laterSteps": .list(.ref("SettledTransaction"))]),
+        "TriedSteps": .object(["steps": .list(.object(["events": .list(.anyOf(eventNames))]))]),
         "SubmissionResults": .object([
             "results": .list(
                 .object([
                     "status": .whole(200...599),
-                    "body": .anyOf([
-                        "FinalTransaction", "SettledTransaction", "PendingTransaction", "Problem",
-                    ]),
+                    "body": .anyOf(finalSubmissions + ["PendingTransaction", "Problem"]),
                 ]))
         ]),
         "PendingTransaction": .object(
@@ -49,6 +45,21 @@ extension OpenAPI {
                 "problem": .ref("Problem"),
             ], optional: ["problem"]),
     ]
+
+    /// The responses to a submission that is final. A group's is that of its first step, with the
+    /// others in it. Generated clients take the first schema that fits, so groups come first.
+    static let finalSubmissions: [String] = [
+        "FinalGroup", "FinalTransaction", "SettledGroup", "SettledTransaction",
+    ]
+
+    private static let finalTransaction: Shape = Shape(TransactionRecord.fields.type).with([
+        "status": .words(["final"]), "action": .orNull(.anyOf(actionNames)),
+        "events": .list(.anyOf(eventNames)),
+    ])
+
+    private static let settledTransaction: Shape = .object([
+        "id": .hash, "status": .words(["final"]), "entry": .number, "block": .number,
+    ])
 
     private static let recordSchemas = schemas([
         AccountRecord.fields.type, KeyRecord.fields.type, DelegationRecord.fields.type,
@@ -73,6 +84,7 @@ extension OpenAPI {
         InspectionCoverage.fields.type, ProposalRecord.fields.type,
         ThreadRecord.fields.type, MarketResults.fields.type, SupplyQuery.answer.type,
         EnergyAnswers.delivery.type, ReservationWaiting.fields.type, RegistryTask.list.type,
+        OperationState.fields.type,
     ])
 
     private static let holdingSchemas: [String: Shape] = [

@@ -27,6 +27,8 @@ enum OpenAPI {
         let summary: String
         /// What the path's `{id}` is; nil where it has none.
         var id: Shape?
+        /// The path's other parameters.
+        var pathParameters: [String: Shape] = [:]
         /// The query parameters that it takes.
         var queries: Set<String> = []
         /// What those take and mean that are filters of a list.
@@ -103,6 +105,9 @@ enum OpenAPI {
         var parameters: [CanonicalJSON] = []
         if let id = operation.id {
             parameters.append(parameter("id", in: "path", id, isRequired: true))
+        }
+        for (name, shape) in operation.pathParameters.sorted(by: { $0.key < $1.key }) {
+            parameters.append(parameter(name, in: "path", shape, isRequired: true))
         }
         parameters += operation.queries.sorted().map { query($0, at: path, operation.filters[$0]) }
         for (name, about) in operation.headers.sorted(by: { $0.key < $1.key }) {

@@ -221,7 +221,7 @@ extension Decoder {
         options.messageDepthLimit = messageDepthLimit
         guard
             let envelope = try? ProtoSignedTransaction(jsonUTF8Data: Data(bytes), options: options),
-            envelope.reads.hasKindsOf32Bits
+            envelope.hasEnumsOf32Bits
         else { return }
         let canonical = envelope.canonicalBytes
         let again = try? ProtoSignedTransaction(canonical: canonical, limit: .max)

@@ -1,3 +1,4 @@
+package import Ledger
 package import Primitives
 package import Wire
 
@@ -73,12 +74,41 @@ extension V1 {
         package let action: Action
         package let block: Height
         package let channel: ProtoChannel
+        package var conditions: [Condition]?
         package let events: Events
+        package var group: GroupPlace?
         package let notAfter: Timestamp
         package let readsCount: Int
         package let readsRoot: Digest?
+        package var refersBack: Int?
+        package var round: Round?
         package let signers: [TransactionSigner]
         package let time: Timestamp
+    }
+
+    /// A step's place in its group.
+    package struct GroupPlace: Response {
+        package let firstEntry: LogIndex
+        package let hash: Digest
+        package let position: Int
+        package let steps: Int
+    }
+
+    /// The round of an operation that an entry starts.
+    package struct Round: Response {
+        package let isLast: Bool
+        package let number: Int
+        package let operation: String
+        package let previousEntry: LogIndex?
+        package let role: KeyRoles
+        package let userData: String
+    }
+
+    /// A subject that had not changed since an entry's author read it.
+    package struct Condition: Response {
+        package let number: UInt64
+        package let readBefore: UInt64
+        package let subject: String
     }
 
     /// A key that signed a transaction.

@@ -1,4 +1,8 @@
+import Foundation
 import Gateway
+import HTTPTypes
+import Hummingbird
+import Ledger
 import LedgerSchema
 import Primitives
 
@@ -33,6 +37,27 @@ extension PublicRoutes {
             called: "key", by: .key
         ) {
             try await gateway.key($0)
+        }
+        addOperations(to: &table)
+    }
+
+    private func addOperations(to table: inout RouteTable) {
+        let digits: Int = 2 * LedgerLimits.operationIDBytes
+        let form: Shape = .form(
+            "^[0-9a-f]{\(digits)}$", example: String(repeating: "a", count: digits))
+        table.add(
+            .get, "/v1/keys/{id}/operations/{operation}",
+            OpenAPI.Operation(
+                summary: "An operation's rounds so far, and what a key needs to sign the next.",
+                id: .hash, pathParameters: ["operation": form],
+                answer: .json(.ref("OperationState")))
+        ) { request, context in
+            let key: PublicKey = try RequestParameters(request, context).identified(by: .key)
+            guard let id = [UInt8](hex: context.parameters.get("operation") ?? ""),
+                id.count == LedgerLimits.operationIDBytes
+            else { throw Problem.badParameter("operation", wanted: "\(digits) hexadecimal digits") }
+            let state: OperationState = try await gateway.operationState(Data(id), of: key)
+            return Answer(CanonicalJSON(state), .none).response(to: request)
         }
     }
 

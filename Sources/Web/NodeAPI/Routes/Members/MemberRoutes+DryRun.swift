@@ -5,9 +5,20 @@ import Primitives
 import Wire
 
 extension MemberRoutes {
-    /// Which rows the rules would refuse, the others being accepted; or the rows' grades.
     func dryRun(_ request: Request) async throws -> Response {
-        let order: DryRunOrder = try .init(parsing: await MemberRoutes.json(of: request))
+        let bytes: [UInt8] = try await Self.json(of: request, limit: Self.stepsLimit)
+        let json: CanonicalJSON = try JSONMembers.json(bytes, limit: Self.stepsLimit)
+        let answer: CanonicalJSON
+        if json.object?["steps"] != nil {
+            answer = try await dryRun(steps: JSONMembers(json, names: ["steps"]))
+        } else {
+            answer = try await dryRun(DryRunOrder(json))
+        }
+        return Answer(answer, .none).response(to: request)
+    }
+
+    /// Which rows the rules would refuse, the others being accepted; or the rows' grades.
+    private func dryRun(_ order: DryRunOrder) async throws -> CanonicalJSON {
         var answer: [String: CanonicalJSON] = [
             "account": .id(order.account),
             "rows": .integer(Int64(order.rows.count + order.devices.count)),
@@ -28,7 +39,7 @@ extension MemberRoutes {
             if found.lostWattHours > 0 { answer["lostWattHours"] = .unsigned(found.lostWattHours) }
         }
         answer["refused"] = .array(refusals.map { CanonicalJSON(row: $0.row, $0.refusal) })
-        return Answer(CanonicalJSON.object(answer), .none).response(to: request)
+        return .object(answer)
     }
 }
 

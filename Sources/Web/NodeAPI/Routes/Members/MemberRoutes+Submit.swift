@@ -62,7 +62,10 @@ extension MemberRoutes {
     private static func transaction(in request: Request) async throws -> [UInt8] {
         switch mediaType(of: request) {
         case "application/protobuf":
-            return try await body(of: request, limit: LedgerLimits.transactionBytes)
+            let bytes: [UInt8] = try await body(of: request, limit: LedgerLimits.groupBytes)
+            guard bytes.count <= LedgerLimits.transactionBytes || SubmissionAnswer.isGroup(bytes)
+            else { throw Problem.bodyTooLarge(limit: LedgerLimits.transactionBytes) }
+            return bytes
         case "application/json":
             let bytes = try await body(of: request, limit: jsonLimit)
             guard let json = try? CanonicalJSON(parsing: bytes, limit: jsonLimit) else {
@@ -104,8 +107,10 @@ extension MemberRoutes {
             let envelope = try? ProtoSignedTransaction(
                 jsonUTF8Data: Data(json.canonicalBytes), options: options)
         else { throw notATransaction }
-        guard envelope.reads.hasKindsOf32Bits else {
-            throw Problem.badBody("#/reads/kind", "A kind exceeds 32 bits.")
+        guard envelope.hasEnumsOf32Bits else {
+            let step: Int? = envelope.steps.firstIndex { !$0.hasEnumsOf32Bits }
+            let pointer: String = step.map { "#/steps/\($0)" } ?? "#"
+            throw Problem.badBody("\(pointer)/reads/kind", "A kind exceeds 32 bits.")
         }
         return Array(envelope.canonicalBytes)
     }

@@ -15,7 +15,7 @@ struct MemberRoutes: Sendable {
     /// JSON bodies in bytes; base64 and field names make them larger than the transaction.
     static let jsonLimit = 1_024 * 1_024
     /// The longest body that any route takes, in bytes.
-    static let bodyLimit = max(jsonLimit, LedgerLimits.transactionBytes, Profile.byteLimit)
+    static let bodyLimit = max(jsonLimit, stepsLimit, Profile.byteLimit)
 
     /// Addresses below `/v1` that the members' port alone has.
     private static let ownNames: Set<Substring> = [
@@ -56,13 +56,15 @@ struct MemberRoutes: Sendable {
         table.add(
             .post, "/v1/transactions",
             OpenAPI.Operation(
-                summary: "Submits a signed transaction.", answer: .json(.ref("PendingTransaction")),
+                summary: "Submits a signed transaction, or a group of them.",
+                answer: .json(.ref("PendingTransaction")),
                 status: "202",
-                further: ["200": .json(.anyOf(["FinalTransaction", "SettledTransaction"]))],
+                further: ["200": .json(.anyOf(OpenAPI.finalSubmissions))],
                 takes: [
                     "application/json": .ref("SignedTransaction"),
-                    "application/protobuf": .text("SignedTransaction."),
-                ], headers: ["Prefer": preferences])
+                    "application/protobuf": .text(
+                        "SignedTransaction; a single step up to 256 KiB."),
+                ], longestBody: LedgerLimits.groupBytes, headers: ["Prefer": preferences])
         ) { request, _ in try await submit(request) }
         table.add(
             .post, "/v1/submissions",
@@ -77,9 +79,11 @@ struct MemberRoutes: Sendable {
         table.add(
             .post, "/v1/dry-run",
             OpenAPI.Operation(
-                summary: "Which reads or new devices the rules would refuse.",
-                answer: .json(.ref("RefusedRows")),
-                takes: ["application/json": .ref("DryRun")])
+                summary:
+                    "Which reads or new devices the rules would refuse, or what steps would do.",
+                answer: .json(.anyOf(["RefusedRows", "TriedSteps"])),
+                takes: ["application/json": .anyOf(["DryRun", "UnsignedSteps"])],
+                longestBody: MemberRoutes.stepsLimit)
         ) { request, _ in try await dryRun(request) }
     }
 

@@ -1,0 +1,1 @@
+../../../../Sources/Web/NodeAPI/Answers/Message+JSON.swift

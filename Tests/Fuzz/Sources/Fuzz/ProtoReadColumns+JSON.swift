@@ -1,1 +1,0 @@
-../../../../Sources/Web/NodeAPI/Answers/ProtoReadColumns+JSON.swift
