@@ -1,5 +1,6 @@
 """The work of an owner, a buyer and two reviewers, each step with as many devices as it can take."""
 
+import base64
 import datetime
 import html
 import re
@@ -68,7 +69,8 @@ class Walk:
             self.forward_sales, self.reservations, self.certificates, self.reports, self.inspection, self.recall,
             self.attestations, self.facility, self.aggregator, administration.notifications, administration.logins,
             administration.new_accounts, administration.oversight, self.platform, self.inboxes, self.clients,
-            self.links, self.public_pages, self.suspension, self.restart, self.sites, self.closing, self.screen,
+            self.links, self.public_pages, self.operations, self.suspension, self.restart, self.sites, self.closing,
+            self.screen,
         )
         for step in steps:
             began = time.monotonic()
@@ -353,6 +355,18 @@ class Walk:
         urls = ["/", "/manual", "/search?q=homes", "/find?country=KEN", "/accounts/A2", *self.public]
         urls += [f"/redemptions/{number}" for number in (*statements, ",".join(statements))]
         follow_links(self.fleet.client("visitor"), urls, "/(?!my|v1/|log/)")
+
+    def operations(self) -> None:
+        """The node's routes that the runner uses: an operation's rounds, and a dry run of the largest group."""
+        node = Client("integrator", self.fleet.ports["member"], self.fleet.log)
+        entries = self.fleet.get("/v1/accounts/A2/transactions?limit=200")["items"]
+        entry = max((one for one in entries if "round" in one), key=lambda one: one["round"]["number"])
+        url = f"/v1/keys/{entry['signers'][0]['publicKey']}/operations/{entry['round']['operation']}"
+        node.get(url).find(f'"entry":{entry["entry"]},')
+        key = base64.b64encode(bytes.fromhex(self.fleet.get("/v1/accounts/A2")["keys"][0])).decode()
+        case = {"kind": "DOCUMENT_KIND_CASE", "commitment": key, "readers": [1]}
+        step = {"body": {"account": 2, "signers": [{"publicKey": key}], "commitDocument": case}}
+        node.call("/v1/dry-run", steps=[step] * 300).find("documentCommitted")
 
     def suspension(self) -> None:
         """The device has certificates for sale, so the market must count its page again."""

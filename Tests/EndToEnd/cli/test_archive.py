@@ -19,6 +19,7 @@ import pytest
 from harness import processes
 from harness.cluster import Node, bare_environment
 from harness.connected_portal import ConnectedPortal
+from harness.document_author import DocumentAuthor
 from harness.kill_steps import build_library
 from harness.log_tools import Liar, flip
 from harness.portal_cluster import PortalCluster
@@ -56,6 +57,8 @@ class ArchiveTests(unittest.TestCase):
         cls.portal.drec("device", "import", cls.portal.write(
             "externalId,countryCode,latitude,longitude,capacity,commissioningDate,address\n"
             "Private name,KEN,-1.28,36.82,5,2021-01-01,Private lane 7\n"), *cls.portal.owner)
+        author = DocumentAuthor(cls.site.node.member, *cls.portal.owner[1::2])
+        cls.group = author.post(author.case_round(bytes(16)))[1]
         cls.portal.move_to(cls.portal.ago(-1))
         cls.grow()
         cls.portal.drec("export", cls.older, "--tables", "--no-proofs")
@@ -99,6 +102,9 @@ class ArchiveTests(unittest.TestCase):
         self.assertEqual([row["entry"] for row in found["entries"]], list(range(self.site.node.status()["logSize"])))
         for row in found["entries"]:
             firsts.setdefault(row["time"].date(), row["entry"])
+        for step in (self.group, *self.group["laterSteps"]):
+            members = {name: step[name] for name in ("group", "round", "refersBack") if name in step}
+            self.assertEqual(json.loads(found["entries"][step["entry"]]["data"]), step["action"] | members)
         listed = manifest(self.directory)["files"]
         self.assertEqual(sorted({file["first"] for file in listed}), list(firsts.values()))
         self.assertEqual({file["sha256"] for file in listed},

@@ -1,5 +1,6 @@
 """Runs the program of the page for integrators against a node: what strangers are told must work."""
 
+import json
 import os
 import re
 import shutil
@@ -21,9 +22,9 @@ class Integrating(RunningNetwork):
     def setUp(self):
         with open(PAGE, encoding="utf-8") as file:
             blocks = re.findall(r"```python\n(.*?)```", file.read(), re.DOTALL)
-        self.assertEqual(len(blocks), 1)
+        self.assertEqual(len(blocks), 2)
         with open(self.path("program.py"), "w", encoding="utf-8") as file:
-            file.write(blocks[0])
+            file.write("".join(blocks))
         subprocess.run(
             ["protoc", f"--python_out={self.folder}", "-I", os.path.join(ROOT, "Sources", "Wire"),
              "transaction.proto", "vote.proto"], check=True, timeout=processes.PATIENCE)
@@ -65,6 +66,13 @@ class Integrating(RunningNetwork):
         self.assertTrue(traded, done.stdout)
         owner = self.json("provenance", traded.group(1))["owners"][0]["account"]
         self.assertEqual(owner, "A3")
+        delivered, repeated = map(int, re.findall(r"delivered from entry (\d+)", done.stdout))
+        self.assertEqual(repeated, delivered)
+        last, first = json.loads(self.network.get("/v1/transactions?limit=2")[1])["items"]
+        self.assertEqual((first["entry"], last["group"]["firstEntry"]), (delivered, delivered))
+        self.assertEqual((first["round"]["role"], first["conditions"][0]["subject"]), (["trading"], "documents"))
+        owners = self.json("provenance", minted.group(1))["owners"]
+        self.assertEqual({owner["account"] for owner in owners}, {"A3"})
         table = self.write("day.csv", "device,start,end,wh\nroof,2024-01-01,2024-01-02,5000\n")
         self.assertEqual(self.json("readings", "preview", table, *self.developer)["devices"][0]["device"], "D1")
         # The same name again is refused, in the ledger's words.

@@ -121,8 +121,40 @@ class DocumentAuthor:
         return json.loads(self.client.ask("POST", "/v1/submissions", body=batch, headers={
             "Content-Type": "application/protobuf", "Prefer": "wait=30, return=minimal"})[2])["results"]
 
+    def operation(self, name):
+        """What the node knows of the operation with this id."""
+        return json.loads(self.client.ask("GET", f"/v1/keys/{self.public_key.hex()}/operations/{name.hex()}")[2])
+
+    def group(self, steps):
+        """Each step is the fields of its body that follow `group`."""
+        nonce = int(self.operation(bytes(16))["highestNonce"])
+        heads = [self.head(nonce + 1 + position) for position in range(len(steps))]
+
+        def bodies(digest):
+            return [head + field(9, field(1, digest) + field(2, position) + field(3, len(steps))) + step
+                    for position, (head, step) in enumerate(zip(heads, steps, strict=True))]
+
+        digest = sha256(tagged("group", b"".join(map(sha256, bodies(b"")))))
+        return b"".join(field(4, self.signed(body)) for body in bodies(digest))
+
+    def case_round(self, operation, number=0):
+        """A group that opens a case with the initiative, and adds a document to it by a reference."""
+        case = field(COMMIT_DOCUMENT, field(2, KINDS["case"]) + field(3, os.urandom(32)) + field(4, b"\1"))
+        start = field(10, field(1, operation) + field(2, 1) + field(3, number))
+        return self.group([start + case, field(12, 1) + case])
+
+    def post(self, transaction):
+        status, _, text = self.client.ask("POST", "/v1/transactions", body=transaction, headers={
+            "Content-Type": "application/protobuf", "Prefer": "wait=30"})
+        return status, json.loads(text)
+
     def transaction(self, action, nonce):
+        return self.signed(self.head(nonce) + action)
+
+    def head(self, nonce):
         body = field(1, 1) + field(2, self.network) + field(3, self.account)
         body += field(4, field(1, self.public_key) + field(2, nonce))
-        body += field(5, int(time.time()) + 3_600) + field(6, 1) + action
+        return body + field(5, int(time.time()) + 3_600) + field(6, 1)
+
+    def signed(self, body):
         return field(1, body) + field(2, self.key.sign(tagged("transaction", body)).signature)

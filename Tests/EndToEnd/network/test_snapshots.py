@@ -11,6 +11,7 @@ import pytest
 from harness import processes
 from harness.cluster import Network, Node
 from harness.cluster_case import Ledger
+from harness.document_author import DocumentAuthor
 from harness.processes import PATIENCE, free_port, free_ports, poll
 from harness.running_network import FAILED, RunningNetwork
 from harness.settings import DREC
@@ -179,6 +180,30 @@ class Joining(unittest.TestCase):
         for node in nodes:
             poll(node.said, lambda: self.ledger.trade(node))
 
+    def author(self, node):
+        return DocumentAuthor(node.member, *self.ledger.developer[1::2])
+
+    def round(self, node, operation, number=0):
+        return self.author(node).case_round(operation, number)
+
+    def recorded(self, node, group):
+        status, response = self.author(node).post(group)
+        self.assertEqual(status, 200, response)
+        return response
+
+    def check_groups(self, node, hidden, known, group, response):
+        """The node has one operation from its snapshot, and the other from blocks that it fetched."""
+        author = self.author(node)
+        old, new = (author.operation(one)["operations"][0] for one in (hidden, known))
+        self.assertEqual((old["nextRound"], old["rounds"]), (1, None))
+        self.assertEqual(new["rounds"], [{"entry": response["entry"], "steps": 2}])
+        self.assertEqual(self.recorded(node, group), response)
+        self.assertEqual(response["laterSteps"][0]["action"]["thread"], response["entry"])
+        status, problem = author.post(self.round(node, hidden))
+        self.assertEqual((status, problem["code"]), (422, "roundUsed"))
+        # An observer's group becomes final only if the authorities receive it.
+        self.assertEqual(self.recorded(node, self.round(node, known, 1))["round"]["previousEntry"], response["entry"])
+
     def create(self, node, name):
         path = os.path.join(self.folder, name)
         told = self.network.drec(
@@ -208,13 +233,18 @@ class Joining(unittest.TestCase):
     def test_nodes_join_without_the_history_before(self):
         first, *others, last = self.network.authorities
         self.trade(first, last)
+        hidden, known = os.urandom(16), os.urandom(16)
+        self.recorded(others[0], self.round(others[0], hidden))
         snapshot, height = self.create(others[0], "running.snapshot")
         # The network goes on: the newcomer fetches what came after its snapshot.
         self.trade(first, others[0], last)
+        group = self.round(last, known)
+        response = self.recorded(last, group)
         late = self.restore(snapshot, "observer-late")
         late.start()
         poll(lambda: f"the observer is ready: {late.said()}", late.is_ready)
         self.network.await_same_head([*self.network.authorities, late])
+        self.check_groups(late, hidden, known, group, response)
         self.trade(first)
         self.network.await_same_head([*self.network.authorities, late])
         self.assertEqual(late.await_status()["history"]["afterBlock"], height)
@@ -250,3 +280,5 @@ class Joining(unittest.TestCase):
         for node in [late, again]:
             self.assertEqual(node.stop(), 0)
             self.network.drec("node", "inspect", "--config", node.configuration)
+        self.assertIn("all tables are equal",
+                      self.network.drec("node", "inspect", "--config", late.configuration, "--replay").stdout)

@@ -18,6 +18,7 @@ import Testing
         ("/v1/blocks/A1", "id"), ("/v1/blocks/0x10", "id"), ("/v1/entries/1.5", "id"),
         ("/v1/transactions/abc", "id"), ("/v1/transactions/1", "id"),
         ("/v1/transactions/zz/bytes", "id"), ("/v1/keys/00", "id"), ("/v1/redemptions/x", "id"),
+        ("/v1/keys/\(SampleRecords.digest(0x44))/operations/00", "operation"),
         ("/v1/keys?ids=00", "ids"), ("/v1/read-summaries?ids=1,,2", "ids"),
         ("/v1/accounts?limit=0", "limit"), ("/v1/accounts?limit=201", "limit"),
         ("/v1/accounts?limit=ten", "limit"), ("/v1/accounts?limit=", "limit"),

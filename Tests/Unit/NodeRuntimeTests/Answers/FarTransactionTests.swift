@@ -51,14 +51,16 @@ extension NodeSuites {
             defer { withExtendedLifetime(directory) {} }
             let store = try newStore(in: directory)
             _ = try RecordedHistory(sample, in: store)
-            var history: [Transaction] = []
+            var entries: [Data] = []
             while let bytes = try store.readNow({
-                try $0.transactionBytes(at: LogIndex(UInt64(history.count)))
+                try $0.transactionBytes(at: LogIndex(UInt64(entries.count)))
             }) {
-                history.append(try sample.decoded(Data(bytes)))
+                entries.append(bytes)
             }
             try store.close()
-            return history
+            return try #require(Transaction.submissions(ofEntries: entries)).map {
+                try sample.decoded($0)
+            }
         }
 
         /// Tries each field with each number, up to the first step at which the rules accept it.

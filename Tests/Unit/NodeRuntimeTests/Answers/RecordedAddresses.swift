@@ -3,7 +3,7 @@ enum RecordedAddresses {
     /// What stands in the place of a path's `{id}`.
     static let ids: [String: [String]] = [
         "/v1/blocks/{id}": ["1", "31", "99"],
-        "/v1/entries/{id}": (Array(0...87) + Array(94...96)).map { "\($0)" },
+        "/v1/entries/{id}": (Array(0...87) + Array(94...96) + Array(113...116)).map { "\($0)" },
         "/v1/entries/{id}/reads": ["13", "33"],
         "/v1/accounts/{id}": ["A1", "A2", "A3", "A5", "A9"],
         "/v1/accounts/{id}/devices": ["A2", "A3"], "/v1/accounts/{id}/lots": ["A2", "A3"],
@@ -75,16 +75,17 @@ enum RecordedAddresses {
         "/livez", "/readyz", "/metrics", "/v1/operation", "/v1/profiles/{id}", "/log/checkpoint",
         "/v1/events", "/v1/search", "/v1/transactions/{id}", "/v1/transactions/{id}/bytes",
         "/v1/keys/{id}", "/v1/keys", "/v1/read-summaries", "/openapi.json", "/v1/files/{id}",
-        "/v1/invoice-numbers/{id}",
+        "/v1/invoice-numbers/{id}", "/v1/keys/{id}/operations/{operation}",
     ]
 
     /// What is found by an id that is a hash or a key.
-    static func hashed(transaction: String, key: String) -> [String] {
+    static func hashed(transaction: String, key: String, operation: String) -> [String] {
         ["A2", "D1", "P101", "DREC101-2021-1", "%2317", "3", key, transaction].map {
             "/v1/search?q=\($0)"
         } + [
             "/v1/transactions/\(transaction)", "/v1/transactions/\(transaction)/bytes",
             "/v1/keys/\(key)", "/v1/keys?ids=\(key)", "/v1/read-summaries?ids=13,1,33,999",
+            "/v1/keys/\(key)/operations/\(operation)",
         ]
     }
 }

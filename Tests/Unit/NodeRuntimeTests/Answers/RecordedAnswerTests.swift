@@ -188,7 +188,8 @@ extension NodeSuites {
             let trade = try #require(try await gateway.transaction(at: LogIndex(17)))
             return addresses
                 + RecordedAddresses.hashed(
-                    transaction: trade.id.hex, key: key("buyer").publicKey.hex)
+                    transaction: trade.id.hex, key: key("buyer").publicKey.hex,
+                    operation: Array(SampleNetwork.round(0).operation).hex)
         }
 
         /// Status, media type and body; of bytes and proofs how many there are and their hash.

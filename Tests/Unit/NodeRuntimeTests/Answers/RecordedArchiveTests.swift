@@ -1,4 +1,5 @@
 import Ledger
+import LedgerSchema
 import Primitives
 import SampleNetworks
 import Store
@@ -34,16 +35,31 @@ struct RecordedArchiveTests {
         }
         var recording = try Recording("archive")
         for table in Table.all {
-            let rows = entries.flatMap(table.values)
+            let rows = entries.prefix(RecordedHistory.entriesBeforeRules11).flatMap(table.values)
             #expect(!rows.isEmpty, "\(table.name)")
             let bytes =
                 table.columns.flatMap(\.schemaElement.encoded)
                 + rows.flatMap { $0.page(isOptional: true) }
             recording.hear(Digest.sha256(bytes).hex + "\n", at: table.name)
         }
+        for table in [Table.entries, .events] {
+            let rows = entries.dropFirst(RecordedHistory.entriesBeforeRules11).flatMap(table.values)
+            let bytes = rows.flatMap { $0.page(isOptional: true) }
+            recording.hear(Digest.sha256(bytes).hex + "\n", at: "\(table.name) under rules 11")
+        }
+        let reply = try #require(entries.first { $0.body.refersBack == 1 })
+        #expect(reply.body.commitDocument.thread == reply.index)
         for (name, bytes) in ArchiveFolder.queries {
             recording.hear(Digest.sha256(bytes).hex + "\n", at: name)
         }
         try recording.compare()
+    }
+
+    @Test("No action has a member that an entry's data uses for its group or round")
+    func members() {
+        let added = Set(TransactionRecord.stepFields.type.fields.map(\.name))
+        for action in ActionName.allCases {
+            #expect(added.isDisjoint(with: action.described.type.fields.map(\.name)), "\(action)")
+        }
     }
 }

@@ -62,6 +62,7 @@ struct RecordedHistory {
         try recall()
         try inspect()
         try commentOnProposal()
+        try runOperation()
     }
 
     /// The time of the next block, in seconds.
@@ -359,8 +360,18 @@ struct RecordedHistory {
     private mutating func apply(
         _ action: Action, as account: UInt64, by names: [String], reads: [ReadRow] = []
     ) throws -> UInt64 {
-        let transaction = try sample.decoded(
-            sample.signed(action, as: account, by: names, reads: reads))
+        try apply(sample.signed(action, as: account, by: names, reads: reads))
+    }
+
+    @discardableResult
+    mutating func apply(_ steps: [SampleStep], round: ProtoRound, conditions: [ProtoCondition] = [])
+        throws -> UInt64
+    {
+        try apply(sample.signed(steps, round: round, conditions: conditions))
+    }
+
+    private mutating func apply(_ bytes: Data) throws -> UInt64 {
+        let transaction = try sample.decoded(bytes)
         clock += 60_000
         let network = network
         let result = try chain.make(
@@ -371,7 +382,7 @@ struct RecordedHistory {
                 return ProtoFinalization(subject: subject, signatures: [0: signature])
             }, choose: { _ in [transaction] })
         for case .refused(let refusal) in result.outcomes {
-            Issue.record("\(action): \(refusal)")
+            Issue.record("\(transaction.body): \(refusal)")
             throw refusal
         }
         try afterBlock()
