@@ -53,6 +53,7 @@ struct Runner<Value> {
     private var refused: Refused?
     private var lostRaces: Int = 0
     private var isNonceContested: Bool = false
+    private var hasReadAgain: Bool = false
     private var hasSent: Bool = false
     /// The round of an attempt that other nodes may hold, and that can still apply.
     private var sharedRound: UInt32?
@@ -83,7 +84,9 @@ struct Runner<Value> {
             if let finished = try finished(at: position) { return finished }
             let plan: Plan = blankPlan(at: position)
             do {
-                let value: Value = try await procedure(plan)
+                guard let value = try await fill(plan, by: procedure, at: position) else {
+                    continue
+                }
                 try await requireHope(for: plan, at: position)
                 try await self.confirm(plan, with: confirm)
                 let last: [FinalReceipt]? =
@@ -118,9 +121,7 @@ struct Runner<Value> {
         let key: PublicKey = signer.keys[0].publicKey
         let state: V1.OperationState = try await client.state(ofOperation: id, key: key)
         let roles: [KeyRoles] = request.idRoles(ofKeyWith: state.roles)
-        let record: Record? = roles.lazy.compactMap { role in
-            state.operations.first { $0.role == role }
-        }.first
+        let record: Record? = record(in: state)
         var rounds: [[FinalReceipt]] = single.sent.isEmpty ? [] : [single.sent]
         if let record {
             guard let visible = record.rounds else {
@@ -160,6 +161,32 @@ struct Runner<Value> {
         return Plan(
             by: signer, network: network, seed: secret + Array("\(earlier.count)".utf8),
             earlier: earlier, lostRaces: lostRaces)
+    }
+
+    /// A procedure reads in many requests. So its refusal may rest on a state that never was, or on
+    /// the effects of this operation's own attempt.
+    ///
+    /// - Returns: nil if it must be asked again.
+    private mutating func fill(
+        _ plan: Plan, by procedure: (Plan) async throws -> Value, at position: Position
+    ) async throws -> Value? {
+        do {
+            return .some(try await procedure(plan))
+        } catch let error where !Self.isTemporary(error) {
+            let now: V1.OperationState = try await client.state(
+                ofOperation: id, key: signer.keys[0].publicKey)
+            guard now.entries > position.state.entries else { throw error }
+            let hasRound: Bool = (record(in: now)?.nextRound ?? 0) != position.round
+            guard hasRound || !hasReadAgain else { throw error }
+            hasReadAgain = true
+            return nil
+        }
+    }
+
+    private func record(in state: V1.OperationState) -> Record? {
+        request.idRoles(ofKeyWith: state.roles).lazy.compactMap { role in
+            state.operations.first { $0.role == role }
+        }.first
     }
 
     /// A refusal was no lost race if nothing has happened since, or the same steps got it twice.
