@@ -43,12 +43,7 @@ enum RoundVerdict {
 
 extension NodeClient {
     func state(ofOperation id: [UInt8], key: PublicKey) async throws -> V1.OperationState {
-        guard V1.OperationState.isServed else {
-            return V1.OperationState(
-                entries: try await get(.status).logSize, rules: 10, account: nil, roles: [],
-                highestNonce: 0, operations: [])
-        }
-        return try await get(Resource("/v1/keys/\(key.hex)/operations/\(id.hex)"))
+        try await get(Resource("/v1/keys/\(key.hex)/operations/\(id.hex)"))
     }
 
     func receipt(of entry: LogIndex) async throws -> FinalReceipt {

@@ -24,7 +24,7 @@ struct SingleSteps {
             if case .documents = $0 { true } else { false }
         }
         do {
-            if steps.count > 1, V1.OperationState.isServed { _ = try await plan.tried() }
+            if steps.count > 1 { _ = try await plan.tried() }
             // A full quota must lock nothing.
             try await uploads.upload(steps.filter { $0.document?.draft.references.isEmpty == true })
             for (position, planned) in steps.enumerated() {
@@ -77,7 +77,5 @@ struct SingleSteps {
 }
 
 extension V1.OperationState {
-    static let isServed: Bool = false
-
-    var hasOperations: Bool { Self.isServed && Rules(number: rules).hasOperations }
+    var hasOperations: Bool { Rules(number: rules).hasOperations }
 }
