@@ -580,8 +580,9 @@ package.targets += [
             "Client", "Commands", "Explorer", "Intake", "Ledger", "LedgerSchema", "Mutations",
             "NodeAPI", "NodeRuntime", "OffChainStore", "Peering", "PortalAPI", "PortalAutomation",
             "PortalCore", "PortalImports", "PortalSite", "Primitives", "Store", "Wire",
-            argumentParser, grdb, httpClient, hummingbird, lifecycle, logging, nioCore, nioHTTP1,
-        ], in: "Tests"),
+            "Workflows", argumentParser, grdb, httpClient, hummingbird, lifecycle, logging, nioCore,
+            nioHTTP1,
+        ], in: "Tests", exclude: ["Operations/Scripts"]),
     // All tests are one executable, which gets the manual's files through this small target.
     tests("TidyTests", uses: ["CManualFiles"], in: "Tests"),
 ]
