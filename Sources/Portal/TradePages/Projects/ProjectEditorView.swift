@@ -39,6 +39,7 @@ struct ProjectEditorView {
         let goals: Set<DevelopmentGoal> = (try? DevelopmentGoal.set(form.text(.goals))) ?? []
         let main: HTML = form.html(
             tr("Publish"), isPrimary: true, form.required(.name, .devices),
+            published.map { ShownPage($0.presentation).html } ?? .empty,
             form.optional(.story, .place, .peopleServed),
             .hidden("goals", ""), .goals("goals", chosen: goals), photos, form.files(),
             form.optional(.spot, .forward),
@@ -104,11 +105,11 @@ struct ProjectEditorView {
 
     private var photos: HTML {
         guard let published, !published.photos.isEmpty else { return .empty }
-        let items: [HTML] = published.photos.enumerated().map { index, photo in
-            let position: String = "\(index + 1)"
+        let items: [HTML] = published.photos.map { photo in
+            // A position would name another photo once a colleague has removed one.
             let box: HTML = .check(
-                "removePhotos", position, tr("Remove"),
-                isOn: state.values.all("removePhotos").contains(position))
+                "removePhotos", photo.hex, tr("Remove"),
+                isOn: state.values.all("removePhotos").contains(photo.hex))
             return "<div>\(published.image(photo, isSmall: true))\(box)</div>"
         }
         return "<div class=\"gallery\">\(items)</div>"

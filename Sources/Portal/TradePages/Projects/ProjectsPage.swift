@@ -83,7 +83,15 @@ struct ProjectsPage: VisitorPage {
 
     func change(_ id: String, _ form: FileForm) async throws -> PortalAnswer {
         let path: PortalURL = .project(UInt64(id).map { LogIndex($0) })
+        let shown: ShownPage = .init(sentIn: form.values)
+        var edited: FileForm = form
+        edited.values = shown.removingUnedited(from: form.values)
+        let current: MarketListing? = try await ownPages().first { $0.number.urlText == id }
+        let problems: [String: String]? = current?.page.map {
+            shown.conflicts(of: edited.values, with: $0.presentation)
+        }
         return try await perform(
-            form, at: path, next: { _, _ in .projects }, again: { try await editor(id, $0) })
+            edited, at: path, problems: problems ?? [:], next: { _, _ in .projects },
+            again: { try await editor(id, $0) })
     }
 }

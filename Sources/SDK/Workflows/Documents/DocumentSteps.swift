@@ -102,10 +102,14 @@ struct DocumentSteps: Planner {
         _ = try await input.invalid.attempt(.devices) {
             try await business.sales.requireSellable(page.devices)
         }
+        let attached: [Digest] = old?.files.map(\.hash) ?? []
         let removed: [Int]? = input.optional(.removePhotos, Phrase("Enter a whole number.")) {
-            text in
-            let positions: [Int] = text.split { ",; ".contains($0) }.map { Int($0) ?? 0 }
-            return positions.allSatisfy { $0 > 0 && $0 <= old?.files.count ?? 0 } ? positions : nil
+            // The editor names photos by their hashes. A colleague may have removed one already.
+            let positions: [Int] = $0.split { ",; ".contains($0) }.compactMap { word in
+                guard let hash = Digest(hex: String(word)) else { return Int(word) ?? 0 }
+                return attached.firstIndex(of: hash).map { $0 + 1 }
+            }
+            return positions.allSatisfy { $0 > 0 && $0 <= attached.count } ? positions : nil
         }
         let photos: [DocumentFile]? = try await input.invalid.attempt(.files) {
             try await self.photos(of: old, without: removed ?? [], adding: files)
