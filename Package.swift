@@ -582,7 +582,7 @@ package.targets += [
             "PortalCore", "PortalImports", "PortalSite", "Primitives", "Store", "Wire",
             "Workflows", argumentParser, grdb, httpClient, hummingbird, lifecycle, logging, nioCore,
             nioHTTP1,
-        ], in: "Tests", exclude: ["Operations/Scripts"]),
+        ], exclude: ["Operations/Scripts"], in: "Tests"),
     // All tests are one executable, which gets the manual's files through this small target.
     tests("TidyTests", uses: ["CManualFiles"], in: "Tests"),
 ]
