@@ -9,6 +9,10 @@ extension ProtoTransactionBody.OneOf_Action {
         case .recall(var action) where action.hasTerms && action.terms.document == 0:
             action.terms.document = entry
             return .recall(action)
+        case .inspect(var action) where action.step == .findings:
+            guard action.findings.count == 1, action.findings[0].document == 0 else { return nil }
+            action.findings[0].document = entry + 1
+            return .inspect(action)
         case .inspect(var action) where action.document == 0:
             action.document = entry
             return .inspect(action)

@@ -25,7 +25,7 @@ extension Signer {
         }
     }
 
-    private func rulesAwaitRequest() async throws -> Bool {
+    func rulesAwaitRequest() async throws -> Bool {
         if try await Rules(genesis().parameters).spendsAllowanceOnRequest { return true }
         return try await Rules(client.parametersInForce()).spendsAllowanceOnRequest
     }

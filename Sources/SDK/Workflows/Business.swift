@@ -8,10 +8,6 @@ import SwiftProtobuf
 package import Wire
 
 /// Carries out procedures for an account: sales, project pages, cases and oversight.
-///
-/// Some take several transactions. Each leaves a state from which the missing step can be seen and
-/// repeated. Those before the deciding one are `Signer.repeatable`, so that a portal's retry
-/// finishes the procedure.
 package struct Business: Sendable {
     /// The result of a procedure.
     package struct Outcome: Sendable {
@@ -20,9 +16,10 @@ package struct Business: Sendable {
         package let message: Phrase
     }
 
-    /// The procedures that succeed again when they are done, and then change nothing.
-    private static let repeatable: Set<Procedure> = [
-        .openFacility, .closeDevices, .issue, .openRecall, .drawSample,
+    /// The procedures whose plans can have consequences.
+    private static let previewed: Set<Procedure> = [
+        .confirmRecall, .approve, .publishInspection, .reject, .deliver, .replace, .issue,
+        .changeSponsor, .withdrawReadings,
     ]
 
     package let signer: Signer
@@ -58,18 +55,10 @@ package struct Business: Sendable {
         let text: RequestText = try await numberingDevices(in: text)
         let operation: OperationRequest =
             request ?? OperationRequest("\(procedure)", roles: procedure.roles)
-        let result = try await ProposalLog.collect {
-            try await Signer.repeatable(if: Self.repeatable.contains(procedure)) {
-                try await outcome(
-                    of: signer.run(operation, channel: channel, confirm: confirm) {
-                        try await fill($0, for: procedure, text, files)
-                    })
-            }
-        }
-        guard !result.proposals.isEmpty else { return result.value }
-        return Outcome(
-            number: result.value.number,
-            message: Phrase(sentences: result.proposals.map { $0.phrase(at: now) }))
+        return try await outcome(
+            of: signer.run(operation, channel: channel, confirm: confirm) {
+                try await fill($0, for: procedure, text, files)
+            })
     }
 
     /// A step that became a proposal is not reported as done.
@@ -94,8 +83,13 @@ package struct Business: Sendable {
             _ = try await input.invalid.attempt(.files) { try DocumentFile.check(files) }
         }
         let sale: SaleSteps = .init(business: self, plan: plan, files: files)
+        let review: ReviewSteps = .init(business: self, plan: plan)
+        let oversight: OversightSteps = .init(business: self, plan: plan)
+        let recall: RecallSteps = .init(business: self, plan: plan)
+        let facility: FacilitySteps = .init(business: self, plan: plan)
+        let fleet: FleetSteps = .init(business: self, plan: plan)
+        let inspection: InspectionSteps = .init(business: self, plan: plan)
         switch procedure {
-        // Sales and documents.
         case .request: return try await PurchaseSteps(business: self, plan: plan).request(&input)
         case .counter: return try await sale.counter(&input)
         case .agree: return try await sale.agree(&input)
@@ -109,48 +103,32 @@ package struct Business: Sendable {
         case .publish:
             return try await DocumentSteps(business: self, plan: plan).publish(text, files)
         case .withdraw: return try await DocumentSteps(business: self, plan: plan).withdraw(&input)
-
-        // Reviews, recalls, registries, devices and oversight.
-
-        default: return unplanned(try await carryOut(procedure, text, &input, files), in: plan)
-        }
-    }
-
-    private func unplanned(_ outcome: Outcome, in plan: Plan) -> Summary {
-        plan.result = .entry(outcome.number)
-        return Summary(outcome.message)
-    }
-
-    private func carryOut(
-        _ procedure: Procedure, _ text: @escaping RequestText, _ input: inout RequestReader,
-        _ files: [DocumentFile]
-    ) async throws -> Outcome {
-        switch procedure {
-        case .send: try await send(&input, files)
-        case .approve: try await approve(&input)
-        case .reject: try await reject(&input)
-        case .suspend, .reinstate: try await suspend(&input, lifts: procedure == .reinstate)
-        case .recover, .veto: try await recover(&input, cancels: procedure == .veto)
-        case .openRecall: try await openRecall(&input, files)
-        case .confirmRecall: try await confirmRecall(&input)
-        case .appeal: try await appeal(&input, files)
-        case .uphold: try await decideRecall(.uphold, &input)
-        case .dismiss: try await decideRecall(.dismiss, &input)
-        case .replace: try await replaceRecalled(&input)
-        case .declare: try await declare(&input)
-        case .openFacility: try await openFacility(&input)
-        case .requestCertificates: try await requestCertificates(&input)
-        case .finishStep: try await finishStep(&input, files)
-        case .changeSponsor: try await changeSponsor(&input)
-        case .closeDevices: try await closeDevices(&input)
-        case .issue: try await issueAll(&input)
-        case .withdrawReadings: try await withdrawReadings(&input)
-        case .acceptReservation: try await answerReservation(&input, declines: false)
-        case .declineReservation: try await answerReservation(&input, declines: true)
-        case .drawSample: try await drawSample(&input)
-        case .recordVisit: try await recordVisit(&input, files)
-        case .publishInspection: try await publishInspection(&input)
-        default: preconditionFailure("\(procedure) has a plan")
+        case .send: return try await PaperSteps(business: self, plan: plan).send(&input, files)
+        case .approve: return try await review.approve(&input)
+        case .reject: return try await review.reject(&input)
+        case .suspend: return try await oversight.suspend(&input, lifts: false)
+        case .reinstate: return try await oversight.suspend(&input, lifts: true)
+        case .recover: return try await oversight.recover(&input, cancels: false)
+        case .veto: return try await oversight.recover(&input, cancels: true)
+        case .changeSponsor: return try await oversight.changeSponsor(&input)
+        case .openRecall: return try await recall.open(&input, files)
+        case .confirmRecall: return try await recall.confirm(&input)
+        case .appeal: return try await recall.appeal(&input, files)
+        case .uphold: return try await recall.decide(.uphold, &input)
+        case .dismiss: return try await recall.decide(.dismiss, &input)
+        case .replace: return try await recall.replace(&input)
+        case .declare: return try await facility.declare(&input)
+        case .openFacility: return try await facility.open(.init(), input.text)
+        case .requestCertificates: return try await facility.requestCertificates(&input)
+        case .finishStep: return try await facility.finishStep(&input, files)
+        case .closeDevices: return try await fleet.closeDevices(&input)
+        case .issue: return try await fleet.issueAll(&input)
+        case .withdrawReadings: return try await fleet.withdrawReadings(&input)
+        case .acceptReservation: return try await fleet.answerReservation(&input, declines: false)
+        case .declineReservation: return try await fleet.answerReservation(&input, declines: true)
+        case .drawSample: return try await inspection.drawSample(&input)
+        case .recordVisit: return try await inspection.recordVisit(&input, files)
+        case .publishInspection: return try await inspection.publish(&input)
         }
     }
 
@@ -159,22 +137,10 @@ package struct Business: Sendable {
     package func consequences(of procedure: Procedure, _ text: @escaping RequestText) async throws
         -> Phrase?
     {
+        guard Self.previewed.contains(procedure) else { return nil }
         let text: RequestText = try await numberingDevices(in: text)
-        var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
-        return switch procedure {
-        case .confirmRecall: try await consequences(ofConfirming: recallCase(&input))
-        case .approve: try await consequences(ofApproving: &input)
-        case .publishInspection: try await ownInspection(&input).consequencesOfPublishing()
-        case .reject: try await consequences(ofRejecting: &input)
-        case .deliver:
-            try await signer.preview { try await fill($0, for: procedure, text, []) }.plan
-                .consequences
-        case .replace: try await consequences(ofReplacing: &input)
-        case .issue: try await consequences(ofIssuing: &input)
-        case .changeSponsor: try await consequences(ofLeaving: &input)
-        case .withdrawReadings: try await consequences(ofWithdrawing: &input)
-        default: nil
-        }
+        return try await signer.preview { try await fill($0, for: procedure, text, []) }.plan
+            .consequences
     }
 
     // MARK: Writing
@@ -182,19 +148,6 @@ package struct Business: Sendable {
     @discardableResult
     func submit(_ action: AnyAction) async throws -> LogIndex {
         try await signer.submit(action, channel: channel).index
-    }
-
-    /// For a procedure whose second run plans only the actions that are left.
-    ///
-    /// - Returns: their entries.
-    @discardableResult
-    func submit(inTurn actions: [AnyAction]) async throws -> [LogIndex] {
-        var entries: [LogIndex] = []
-        try await WorkProgress.forEach(actions) { action in
-            let isLast: Bool = entries.count == actions.count - 1
-            entries.append(try await Signer.repeatable(if: !isLast) { try await submit(action) })
-        }
-        return entries
     }
 
     /// Uploads a document, and returns the action that commits to it.

@@ -123,11 +123,11 @@ struct FleetPageTests {
         #expect(throws: RowProblem.self) { try details("12,345") }
     }
 
-    @Test("Closing names each device and its owner, and reports a partial result")
+    @Test("Closing names each device and its owner")
     func closing() {
-        let view = DeviceClosingView(devices: [(DeviceID(5), "Roof", "Lake Farm")], closed: 2)
+        let view = DeviceClosingView(devices: [(DeviceID(5), "Roof", "Lake Farm")])
         let text = view.page(sendingTo: .overview).text
-        #expect(text.contains("Roof D5 Lake Farm") && text.contains("2 devices were closed."))
+        #expect(text.contains("Roof D5 Lake Farm") && text.contains("Close 1 device"))
         expectTranslated { view.page(sendingTo: .overview) }
     }
 

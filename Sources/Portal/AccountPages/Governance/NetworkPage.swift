@@ -1,6 +1,7 @@
 import Client
 import FormData
 import HTTPTypes
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -109,12 +110,14 @@ struct NetworkPage: VisitorPage {
                 hasSharedControl: try await client.parametersInForce().sharedControl > 0)
         }
         let reason: ProtoSuspensionReason = .init(typed: values["reason"]) ?? .unspecified
-        let receipt: FinalReceipt = try await signed(Administration.suspend(id, reason).action)
-        if let note = values.filled("note") {
-            try await business.explainSuspension(of: "\(id)", note, to: id)
-        }
+        let receipt: FinalReceipt? = try await carryOut("suspend-account", .admin, values) { plan in
+            plan.add(Administration.suspend(id, reason).action)
+            guard let note = values.filled("note") else { return }
+            try OversightSteps(business: business, plan: plan).explainSuspension(
+                of: "\(id)", note, to: id)
+        }.receipts.first
         let done: HTML = tr("The account of {name} is suspended.", ["name": name])
-        return try await page(notice: .done(result(receipt, or: done)))
+        return try await page(notice: .done(receipt.map { result($0, or: done) } ?? done))
     }
 
     private func setYield(_ values: FormValues) async throws -> PortalAnswer {

@@ -35,11 +35,7 @@ struct DeviceClosing: VisitorPage {
         let problem: Phrase
         do {
             let end = try DeviceFields.start("end", values, now: context.clock.now)
-            for (owner, own) in Dictionary(grouping: devices, by: \.owner).sorted(by: {
-                $0.key < $1.key
-            }) {
-                try await close(own, of: owner, from: end, typed: values["end"])
-            }
+            try await close(devices.map(\.id), from: end, values)
             let text = tr(
                 "{count} device was closed.", plural: "{count} devices were closed.",
                 count: devices.count)
@@ -51,25 +47,18 @@ struct DeviceClosing: VisitorPage {
         }
         var view = try await question(active(ids), values)
         view.problem = problem
-        view.closed = devices.count - view.devices.count
         return .page(view.page(sendingTo: path))
     }
 
     /// A day begins at each device's own midnight.
-    private func close(
-        _ devices: [V1.Device], of owner: AccountID, from end: Timestamp?, typed text: String
-    ) async throws {
-        guard let end else {
-            return try await editor(for: owner).close(devices.map(\.id), from: nil)
-        }
-        var groups: [Timestamp: [DeviceID]] = [:]
-        for device in devices {
-            let time: Timestamp = try await LocalZone.start(
-                typed: text, as: end, at: device, client)
-            groups[time, default: []].append(device.id)
-        }
-        for (time, ids) in groups.sorted(by: { $0.key < $1.key }) {
-            try await editor(for: owner).close(ids, from: time)
+    private func close(_ ids: [DeviceID], from end: Timestamp?, _ values: FormValues) async throws {
+        try await carryOut("close-devices", .devices, values) { plan in
+            try await DeviceEditor.close(ids, in: plan, client) {
+                context.signer($0.owner, visitor.key)
+            } from: { device in
+                guard let end else { return nil }
+                return try await LocalZone.start(typed: values["end"], as: end, at: device, client)
+            }
         }
     }
 
@@ -93,8 +82,6 @@ struct DeviceClosingView {
     let devices: [(id: DeviceID, name: String?, owner: String)]
     var end = ""
     var problem: Phrase?
-    /// The number of devices that were closed before the problem.
-    var closed = 0
 
     func page(sendingTo path: PortalURL) -> PortalPage {
         let warning = tr(
@@ -115,23 +102,13 @@ struct DeviceClosingView {
             ]
         let button = tr(
             "Close {count} device", plural: "Close {count} devices", count: devices.count)
-        let done = tr(
-            "{count} device was closed.", plural: "{count} devices were closed.", count: closed)
         return PortalPage(
             Phrase("Check and confirm"), menu: .devices, hasProblems: problem != nil,
             body: """
-                \(closed > 0 ? HTML.done(done) : .empty)<section><p class="lead">\(warning)</p>
+                <section><p class="lead">\(warning)</p>
                 \(table)\(HTML.form(path, button, isGrave: true, "\(fields)"))
                 <p>\(HTML.link(.devices, tr("No, back")))</p></section>
 
                 """)
-    }
-}
-
-extension VisitorPage {
-    func editor(for owner: AccountID, acceptsDoubts: Bool = false) -> DeviceEditor {
-        var signer: Signer = context.signer(owner, visitor.key)
-        signer.isConfirmed = acceptsDoubts
-        return DeviceEditor(signer, channel: .web)
     }
 }

@@ -126,7 +126,11 @@ struct DevicePage: VisitorPage {
         _ form: DeviceForms.Form, _ values: FormValues, _ model: DeviceModel
     ) async throws -> PortalAnswer? {
         let id = model.device.id
-        let editor = editor(for: model.device.owner, acceptsDoubts: values["accept"] == "yes")
+        var owner: Signer = context.signer(model.device.owner, visitor.key)
+        owner.isConfirmed = values["accept"] == "yes"
+        func edit(_ procedure: (Plan) async throws -> Void) async throws {
+            try await carryOut("device-\(form)", .devices, values, by: owner, procedure)
+        }
         switch form {
         case .meter:
             guard let hash = DeviceNaming.hash(ofMeter: values["meter"]) else {
@@ -137,7 +141,7 @@ struct DevicePage: VisitorPage {
             {
                 return question
             }
-            try await editor.replaceMeter(of: id, by: hash)
+            try await edit { $0.add(.handOverMeter(DeviceEditor.newMeter(of: id, hash))) }
         case .attestedMeter:
             try meter.request(model, values)
             return try await page(id.description)
@@ -151,8 +155,11 @@ struct DevicePage: VisitorPage {
                 $0 = try DeviceFields.revised($0, by: values, now: model.now)
             }
             if let question { return question }
-            try await editor.revise(id, from: start) {
-                try DeviceFields.revised($0, by: values, now: model.now)
+            try await edit { plan in
+                let update: ProtoUpdateDevice = try await DeviceEditor.revision(
+                    of: id, from: start, client
+                ) { try DeviceFields.revised($0, by: values, now: model.now) }
+                plan.add(.updateDevice(update))
             }
         case .close:
             let end: Timestamp? = try await time(in: form.mainField, values, of: model)
@@ -161,7 +168,9 @@ struct DevicePage: VisitorPage {
                     [model.device], values)
                 return .page(question.page(sendingTo: .device(id)))
             }
-            try await editor.close([id], from: end)
+            try await edit {
+                try await DeviceEditor.close([id], in: $0, client, from: { _ in end })
+            }
         }
         return nil
     }

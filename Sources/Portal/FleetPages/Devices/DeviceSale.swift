@@ -47,7 +47,9 @@ struct DeviceSale: VisitorPage {
         let sale: ProtoCloseDevice = DeviceEditor.sale(of: model.device.id, to: buyer, from: start)
         let seller: Signer = context.signer(model.device.owner, visitor.key)
         let notice: HTML = try await once(values) {
-            _ = try await seller.submit(.closeDevice(sale), channel: .web)
+            try await carryOut("sell-device", .devices, values, by: seller) {
+                $0.add(.closeDevice(sale))
+            }
             return .done(tr("The change is recorded."))
         }
         return try await done(notice)
@@ -160,14 +162,16 @@ struct DeviceSale: VisitorPage {
     private func register(after sold: V1.Device, as name: ExternalID, _ values: FormValues)
         async throws -> HTML
     {
-        let action: ProtoRegisterDevices = try await DeviceEditor.succession(
-            of: sold, named: name, by: signer)
         var buyer: Signer = signer
         buyer.isConfirmed = values["accept"] == "yes"
         let typed: String = values["ownName"]
-        let receipt: FinalReceipt
+        let receipt: FinalReceipt?
         do {
-            receipt = try await buyer.submit(.registerDevices(action), channel: .web)
+            receipt = try await carryOut("take-over-device", .devices, values, by: buyer) {
+                let action: ProtoRegisterDevices = try await DeviceEditor.succession(
+                    of: client.get(.device(sold.id)), named: name, by: signer)
+                $0.add(.registerDevices(action))
+            }.receipts.last
         } catch let failure as ClientFailure where !failure.isRefusal {
             // The ledger may still record it.
             try await store.remember(pending: name, spelled: typed, of: visitor.account, client)
@@ -175,7 +179,7 @@ struct DeviceSale: VisitorPage {
         }
         try await store.remember([(name, typed)], of: visitor.account, client)
         let label: HTML = .init(user: name.text)
-        let successor: DeviceID? = receipt.events.first(V1.DevicesRegistered.self)?.first
+        let successor: DeviceID? = receipt?.events.first(V1.DevicesRegistered.self)?.first
         let link: HTML = successor.map { .link(.device($0), label) } ?? label
         return .done(tr("{name} is registered.", ["name": link]))
     }

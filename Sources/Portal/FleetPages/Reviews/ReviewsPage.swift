@@ -1,6 +1,7 @@
 import Client
 import FormData
 import HTTPTypes
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -36,16 +37,9 @@ struct ReviewsPage: VisitorPage {
 
     /// Releases all held readings of one owner, or issues all of the account's released ones.
     func decideAll(_ values: FormValues) async throws -> PortalAnswer {
-        var tally = BulkTally()
         if Decision(rawValue: values["do"]) == .issue {
-            let ready = try await client.readingsToMint(of: visitor.account).ready
-            let released = try await client.all(
-                .reviews(account: visitor.account, status: .released))
-            let entries = Set(released.map(\.entry))
-            try await signer.mint(ready.filter { entries.contains($0.entry) }, channel: .web) {
-                tally.add($0, $1)
-            }
-            return try await list(FormValues(), notice: tally.issued)
+            let state: FormState = try await submit(values) { try await issue(nil, values) }
+            return try await list(FormValues(), notice: state.notice)
         }
         guard Decision(rawValue: values["do"]) == .release, visitor.isReviewer,
             let owner = try await OwnerFilter.load(values, client).account
@@ -58,14 +52,13 @@ struct ReviewsPage: VisitorPage {
             let name = try await client.get(.account(owner)).name
             return ReviewListView.confirmRelease(of: held, by: name, values)
         }
-        try await signer.review(held.reversed(), .release, channel: .web) { tally.add($0, $1) }
-        let result = tr(
-            "You have released {count} entry.", plural: "You have released {count} entries.",
-            count: tally.done)
-        let issued: [Phrase] = try await signer.issueReleased(
-            held.reversed().map(\.entry), channel: .web)
-        return try await list(
-            FormValues(), notice: tally.notice(.sentences([result] + issued.map { HTML($0) })))
+        let state: FormState = try await submit(values) {
+            try await result(of: "release-readings", .attesting, values) {
+                try await ReviewSteps(business: business, plan: $0).releaseAll(
+                    of: owner, through: latest)
+            }
+        }
+        return try await list(FormValues(), notice: state.notice)
     }
 
     func page(of id: String, _ form: FormState = FormState()) async throws -> PortalAnswer {
@@ -100,26 +93,24 @@ struct ReviewsPage: VisitorPage {
             return ReviewView(model: model).confirmation(releases: decision == .release, values)
         }
         let state: FormState = try await submit(values) {
-            try await perform(decision, on: model.review.entry, note: values.filled("note"))
+            try await perform(decision, on: model.review, values)
         }
         return try await page(of: id, state)
     }
 
-    private func perform(_ decision: Decision, on entry: LogIndex, note: String?) async throws
-        -> HTML
+    private func perform(_ decision: Decision, on held: V1.Review, _ values: FormValues)
+        async throws -> HTML
     {
-        if decision == .issue {
-            _ = try await ReadReview(entry, client).mint(signer, channel: .web)
-            return try await client.get(.deferredEvidence(entry)).waitingRows == nil
-                ? tr("The certificates are issued.")
-                : tr("The readings are issued as far as an approval covers their devices.")
+        guard decision != .issue else { return try await issue(held.entry, values) }
+        return try await result(of: "decide-readings", [.attesting, .metering], values) {
+            try await ReviewSteps(business: business, plan: $0).decide(
+                held.entry, decision == .release ? .release : .free, note: values.filled("note"))
         }
-        if decision == .reject, note == nil {
-            _ = try await ReadReview(entry, client).submit(.free, signer, channel: .web)
-            return tr("Your decision is on the ledger.")
+    }
+
+    private func issue(_ entry: LogIndex?, _ values: FormValues) async throws -> HTML {
+        try await result(of: "issue-readings", .metering, values) {
+            try await ReviewSteps(business: business, plan: $0).issueReleased(entry)
         }
-        let fields: [RequestField: String?] = [.document: entry.urlText, .note: note]
-        let procedure: Procedure = decision == .release ? .approve : .reject
-        return HTML(try await business.perform(procedure) { fields[$0] ?? nil }.message)
     }
 }

@@ -55,7 +55,7 @@ extension TokenRequest {
     }
 
     func registryTasks() async throws -> ResultResponse {
-        let steps: [RegistryStep] = try await business(registryRoles).registrySteps()
+        let steps: [RegistryStep] = try await business(registryRoles).registry.steps()
         return ResultResponse(json: CanonicalJSON(steps, as: Self.registryTasksFields))
     }
 
@@ -69,7 +69,7 @@ extension TokenRequest {
     func registryFiles() async throws -> Response {
         do {
             return try await Download(
-                business(registryRoles).registryFiles(of: parameter("id")) { _ in nil },
+                business(registryRoles).registry.files(of: parameter("id")) { _ in nil },
                 name: "registry-request.zip"
             ).response()
         } catch is InvalidRequest {

@@ -99,8 +99,9 @@ final class ApproveProductLines: Routine {
         }
         let business: Business = .init(
             context.signer(order.account, key), channel: .web, preparePhoto: PhotoEncoder.prepare)
-        try await context.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes)) {
-            try await business.approveNewDevices(of: line)
+        // The plan has only what the ledger lacks, so no run needs the key of an earlier one.
+        _ = try await business.signer.run(OperationRequest("approve-product-line"), channel: .web) {
+            try await ReviewSteps(business: business, plan: $0).approveNewDevices(of: line)
         }
     }
 }

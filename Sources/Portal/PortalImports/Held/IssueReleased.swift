@@ -36,9 +36,8 @@ package struct IssueReleased: Routine {
             // A source's new key may not be final yet.
             guard try await context.client.find(.key(key.publicKey)) != nil else { return }
             do {
-                _ = try await signing.run(key.publicKey) {
-                    try await ReadReview(entry, context.client)
-                        .mint(context.signer(held.account, key), channel: .web)
+                try await signing.run(key.publicKey) {
+                    try await issue(review, by: context.signer(held.account, key))
                 }
             } catch ClientFailure.refused(let reason) {
                 // The key was removed, or another user was faster. The review's page shows which.
@@ -47,5 +46,13 @@ package struct IssueReleased: Routine {
             }
         }
         try await context.store.forget(entry)
+    }
+
+    private func issue(_ review: V1.Review, by signer: Signer) async throws {
+        _ = try await signer.run(OperationRequest("issue-released"), channel: .web) { plan in
+            if let reason = try await plan.mint(released: [review]).first {
+                throw ClientFailure.refused(reason)
+            }
+        }
     }
 }

@@ -256,7 +256,7 @@ struct OverviewPage: VisitorPage {
         {
             reminders.append(.missingFacility)
         }
-        return try await reminders + Attention.items(of: business.registrySteps())
+        return try await reminders + Attention.items(of: business.registry.steps())
     }
 
     func generationFile(_ query: FormValues) async throws -> PortalAnswer {

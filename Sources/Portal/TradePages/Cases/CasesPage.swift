@@ -101,7 +101,7 @@ package struct CasesPage: VisitorPage {
             view.warnings = warnings.sentences
             view.isDoubted = warnings.stopsSale
         }
-        if let named = try await business.devices(in: thread),
+        if let named = try await business.reviews.devices(in: thread),
             let owner = view.accounts[thread.first.header.author]
         {
             var model: PapersModel = try await .load(thread, named, on: self)
@@ -179,7 +179,7 @@ package struct CasesPage: VisitorPage {
         values.add(procedure.rawValue, as: "do")
         values.add(number.urlText, as: "document")
         let thread: DocumentThread = try await business.thread(number)
-        guard var chosen = try await business.devices(in: thread) else { return [:] }
+        guard var chosen = try await business.reviews.devices(in: thread) else { return [:] }
         if choice == .all, values.filled("declineOthers") == "yes" {
             return [
                 "devices": Phrase("To decline some devices, approve only the ticked ones.")

@@ -115,7 +115,7 @@ struct PapersModel {
             days[device.id].flatMap { $0 < Self.usualFirstDay(of: device) ? $0 : nil }
         }
         do {
-            issuedByAll = try await page.business.wattHours(
+            issuedByAll = try await page.business.reviews.wattHours(
                 issuedByApproving: devices, on: thread.first, from: proposedFirstDay)
         } catch ClientFailure.refused {
             // The confirmation gives the reason.

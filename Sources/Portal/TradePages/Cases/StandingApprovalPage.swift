@@ -34,9 +34,7 @@ struct StandingApprovalPage: VisitorPage {
     func change(_ values: FormValues) async throws -> FormState {
         guard mayChange else { throw UnreadableDocument(.forbidden) }
         return try await submit(values, .procedures) {
-            let line: ProductLine? =
-                values["do"] == Self.give
-                ? try await business.announceProductLine(on: papers, values.text) : nil
+            let line: ProductLine? = values["do"] == Self.give ? try await announce(values) : nil
             for order in try await orders() { try await Orders(context).end(order, by: ownSigner) }
             guard let line else {
                 return tr("The standing approval has ended. Its devices stay approved.")
@@ -44,6 +42,17 @@ struct StandingApprovalPage: VisitorPage {
             _ = try await Orders(context).add(.approve(line), for: visitor.account, by: ownSigner)
             return HTML(line.sentence)
         }
+    }
+
+    private func announce(_ values: FormValues) async throws -> ProductLine {
+        func terms(_ plan: Plan) async throws -> ProductLine {
+            try await ReviewSteps(business: business, plan: plan).announceProductLine(
+                on: papers, values.text)
+        }
+        let done: FinishedOperation<ProductLine> = try await carryOut(
+            "announce-product-line", .attesting, values, terms)
+        // A repeated form sends no second notice, but may still lack its order.
+        return if let line = done.value { line } else { try await signer.preview(terms).value }
     }
 
     /// Empty if the papers have no device that is small enough.

@@ -102,10 +102,12 @@ struct RegistrarPage: VisitorPage {
                 return try await page(of: id, form)
             }
             let notice = try await once(values) {
-                try await trading.requireIssuedIfCancelled(decision)
                 var signer = signer
                 signer.isConfirmed = values["accept"] == "yes"
-                _ = try await signer.submit(action, channel: .web)
+                try await carryOut("record-registry", .attesting, values, by: signer) {
+                    try await trading.requireIssuedIfCancelled(decision)
+                    $0.add(action)
+                }
                 return .done(tr("It is on the ledger."))
             }
             return try await page(FormState(notice: notice))

@@ -32,7 +32,7 @@ struct RegistryCertificatesPage: VisitorPage {
     func files(of id: String, _ values: FormValues) async throws -> PortalAnswer {
         do {
             return .file(
-                try await business.registryFiles(of: id) { values.filled($0.rawValue) },
+                try await business.registry.files(of: id) { values.filled($0.rawValue) },
                 name: "registry-request.zip")
         } catch let invalid as InvalidRequest {
             return try await refused(page(FormState(notice: .notice(HTML(invalid.phrase), .bad))))

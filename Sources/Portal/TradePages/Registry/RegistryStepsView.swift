@@ -29,7 +29,7 @@ struct RegistryStepsView {
 
     init(_ business: Business, _ form: FormState) async throws {
         let client: NodeClient = business.client
-        let steps: [RegistryStep] = try await business.registrySteps().sorted {
+        let steps: [RegistryStep] = try await business.registry.steps().sorted {
             $0.unpaidSale == nil && $1.unpaidSale != nil
         }
         self.form = form

@@ -17,8 +17,6 @@ struct ReservationPage: VisitorPage {
 
     let visit: Visit
 
-    private var answers: ReservationAnswers { ReservationAnswers(signer, channel: .web) }
-
     func page(_ id: String, _ form: FormState) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
             var model = try await ReservationModel(LogIndex(entry), trading, form.values)
@@ -42,11 +40,10 @@ struct ReservationPage: VisitorPage {
                 throw ClientFailure.refused(
                     Phrase("Name devices by their numbers, such as D5..9, D12."))
             }
-            if !["add", "release", "end"].contains(values["do"]) {
-                try await business.sales.requireNoSale(for: entry)
-            }
             if values["do"] == "give", !ConfirmationPage.isConfirmed(values) {
-                let checked = try await answers.checked(entry, devices, declined: false)
+                let checked: DeviceRanges = try await signer.preview {
+                    try await business.answer(reservation: entry, devices, declined: false, in: $0)
+                }.value
                 let reservation = try await client.get(.reservation(entry))
                 let buyer = try await client.get(.account(reservation.buyer))
                 let first = Array(checked.devices.prefix(Self.namedDevices))
@@ -55,7 +52,7 @@ struct ReservationPage: VisitorPage {
                     giving: checked, named: first.map { names[$0] ?? $0.description },
                     to: reservation, of: buyer)
             }
-            let done = try await sign(values["do"], entry, devices)
+            let done = try await sign(values, entry, devices)
             return try await page(id, FormState(notice: .done(done)))
         } catch ClientFailure.refused(let reason) {
             return try await page(
@@ -64,10 +61,19 @@ struct ReservationPage: VisitorPage {
     }
 
     /// - Returns: the message of success.
-    private func sign(_ change: String, _ entry: LogIndex, _ devices: DeviceRanges?) async throws
+    private func sign(_ values: FormValues, _ entry: LogIndex, _ devices: DeviceRanges?)
+        async throws
         -> HTML
     {
-        switch change {
+        func answer(declined: Bool) async throws -> UInt64 {
+            let receipts: [FinalReceipt] = try await carryOut(
+                "answer-reservation", .trading, values
+            ) {
+                try await business.answer(reservation: entry, devices, declined: declined, in: $0)
+            }.receipts
+            return ReservationAnswers.devices(answeredIn: receipts).count
+        }
+        switch values["do"] {
         case "add":
             try await signed(ReservationChange(of: entry, adding: devices).action)
             return tr("The owners of these devices have been asked to accept.")
@@ -79,12 +85,12 @@ struct ReservationPage: VisitorPage {
                 ReservationChange(of: entry, end: ReservationChange.immediately).action)
             return tr("The reservation ends now.")
         case "give":
-            let count = try await answers.answer(entry, devices, declined: false)
+            let count = try await answer(declined: false)
             return tr(
                 "You have committed {count} device.", plural: "You have committed {count} devices.",
                 count: count)
         default:
-            let count = try await answers.answer(entry, devices, declined: true)
+            let count = try await answer(declined: true)
             return tr(
                 "You have declined {count} device.", plural: "You have declined {count} devices.",
                 count: count)

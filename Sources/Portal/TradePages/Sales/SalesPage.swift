@@ -123,7 +123,7 @@ struct SalesPage: VisitorPage {
                 (model.ranges
                 + model.deal.validInvoices.flatMap { $0.document.sale.serials.joined() }).merged
             model.irecs = try await IRECNumbers(of: sold, client).runs
-            let open: [DRECRange] = try await business.registrySteps().filter {
+            let open: [DRECRange] = try await business.registry.steps().filter {
                 $0.unpaidSale == nil
             }.map(\.task.range).merged
             model.hasRegistrySteps = !open.intersecting(

@@ -9,7 +9,7 @@ import Wire
 import Workflows
 
 extension PoolCommand {
-    struct Open: ActionOptionsCommand {
+    struct Open: ActionOptionsCommand, OperationCommand {
         static let action = AttestationActions.openProject
         static let subject: Int? = nil
         static let configuration = CommandConfiguration(
@@ -24,6 +24,7 @@ extension PoolCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
 
         @Option(help: "The facility's country, if the programme has none.") var country: String?
@@ -46,12 +47,19 @@ extension PoolCommand {
             texts[.programme] = "\(action.programme)"
             texts[.facility] = action.facility
             do {
-                let opened: (pool: V1.Project, message: Phrase) = try await signing.withBusiness {
-                    [texts] in try await $0.openFacility(action) { texts[$0] }
+                let request: OperationRequest = try await operation(Procedure.openFacility.roles)
+                let opened: Business.Outcome = try await signing.withBusiness { [texts] business in
+                    try await business.outcome(
+                        of: business.signer.run(request, channel: .cli) { plan in
+                            try await FacilitySteps(business: business, plan: plan).open(action) {
+                                texts[$0]
+                            }
+                        })
                 }
-                signing.node.answer(
-                    try await signing.client.getWithJSON(.entry(opened.pool.entry)).json,
-                    or: "\(opened.pool.id)  \(opened.message)")
+                let entry: WithJSON<V1.Transaction> = try await signing.client.getWithJSON(
+                    .entry(opened.number))
+                let pool: PoolID? = entry.value.events.first(V1.ProjectCreated.self)?.project
+                signing.node.answer(entry.json, or: "\(pool?.description ?? "")  \(opened.message)")
             } catch let invalid as InvalidRequest {
                 throw invalid.refusal(of: .openFacility)
             }

@@ -129,17 +129,20 @@ struct ReservationCommand: AsyncParsableCommand {
     /// An owner's answer to a reservation.
     struct Answer: ParsableArguments {
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The reservation's number.") var reservation: UInt64
         @Option(help: "Only these, such as D5..9,D12; all of yours if omitted.")
         var devices: String?
 
-        func submit(declined: Bool) async throws {
+        func submit(declined: Bool, as request: OperationRequest) async throws {
             let chosen = try devices.map { try DeviceRanges.argument($0, "--devices") }
-            try await signing.withBusiness {
-                try await $0.sales.requireNoSale(for: LogIndex(reservation))
+            let receipts: [FinalReceipt] = try await signing.withBusiness { business in
+                try await business.signer.run(request, channel: .cli) {
+                    try await business.answer(
+                        reservation: LogIndex(reservation), chosen, declined: declined, in: $0)
+                }.receipts
             }
-            let count = try await ReservationAnswers(try signing.signer(), channel: .cli)
-                .answer(LogIndex(reservation), chosen, declined: declined)
+            let count: UInt64 = ReservationAnswers.devices(answeredIn: receipts).count
             if !declined { Output.note(ProtoReserve.certifiedEnergyStays.description) }
             let what = declined ? "declined" : "given"
             signing.node.answer(
@@ -149,24 +152,32 @@ struct ReservationCommand: AsyncParsableCommand {
         }
     }
 
-    struct Give: AsyncParsableCommand {
+    struct Give: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "accept",
             abstract: "Accept a reservation for your devices.",
             discussion: "Example: drec reservation accept 123 --key developer.key --account A2")
         @OptionGroup var answer: Answer
 
-        func run() async throws { try await answer.submit(declined: false) }
+        var signing: SigningOptions { answer.signing }
+        var idempotency: IdempotencyOption { answer.idempotency }
+
+        func run() async throws {
+            try await answer.submit(declined: false, as: operation(.trading))
+        }
     }
 
-    struct Decline: AsyncParsableCommand {
+    struct Decline: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "decline",
             abstract: "Decline a reservation for your devices.",
             discussion: "Example: drec reservation decline 123 --key developer.key --account A2")
         @OptionGroup var answer: Answer
 
-        func run() async throws { try await answer.submit(declined: true) }
+        var signing: SigningOptions { answer.signing }
+        var idempotency: IdempotencyOption { answer.idempotency }
+
+        func run() async throws { try await answer.submit(declined: true, as: operation(.trading)) }
     }
 
     struct Change: AsyncParsableCommand {

@@ -76,7 +76,7 @@ extension Signer {
     }
 
     /// The ledger calls an earlier start in the same project "already so", and changes nothing.
-    private static func startsLater(_ open: OpenAssignment, _ device: DeviceID) -> FailureReason {
+    static func startsLater(_ open: OpenAssignment, _ device: DeviceID) -> FailureReason {
         FailureReason(
             Phrase(verbatim: "It is in \(open.project) only from \(open.start)."),
             advice: """

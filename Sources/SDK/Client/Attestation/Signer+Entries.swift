@@ -1,6 +1,5 @@
 import Ledger
 import LedgerSchema
-package import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
@@ -35,22 +34,11 @@ extension Signer {
     }
 
     /// Payments keep their own channel, by which proofs tell that energy is derived.
-    ///
-    /// - Parameter devices: leaves out the entries without a waiting row of one of these. The
-    ///   receipts then have their events.
     package func mint(
-        _ entries: [V1.DeferredEvidence], of devices: Set<DeviceID>? = nil, channel: ProtoChannel,
+        _ entries: [V1.DeferredEvidence], channel: ProtoChannel,
         report: (LogIndex, BulkResult) -> Void
     ) async throws {
-        try await submit(withRowsOf: entries, isMinimal: devices == nil, report: report) {
-            entry, recorded in
-            let open = entry.waitingRows?.flatMap(\.rows) ?? Array(recorded.rows.indices)
-            let isWanted = devices.map { devices in
-                open.contains {
-                    $0 < recorded.rows.count && devices.contains(recorded.rows[$0].device)
-                }
-            }
-            guard isWanted ?? true else { return nil }
+        try await submit(withRowsOf: entries, report: report) { entry, recorded in
             var action = ProtoMint()
             action.evidence = entry.entry.rawValue
             if entry.account != account { action.owner = entry.account.rawValue }
@@ -61,35 +49,9 @@ extension Signer {
         }
     }
 
-    /// Issues readings that a reviewer has just released, unless only their owner may.
-    ///
-    /// - Returns: sentences about the result.
-    package func issueReleased(_ entries: [LogIndex], channel: ProtoChannel) async throws
-        -> [Phrase]
-    {
-        var open: [V1.DeferredEvidence] = []
-        for entry in entries {
-            let evidence: V1.DeferredEvidence = try await client.get(.deferredEvidence(entry))
-            if evidence.openToOthers == true { open.append(evidence) }
-        }
-        guard !open.isEmpty else { return [] }
-        var failure: FailureReason?
-        try await mint(open, channel: channel) { _, result in
-            if case .refused(let reason) = result, reason.code != .evidenceMinted {
-                failure = reason
-            }
-        }
-        if let failure { return [Phrase("Not all of the readings are issued."), failure.phrase] }
-        for evidence in open
-        where try await client.get(.deferredEvidence(evidence.entry)).waitingRows != nil {
-            return [Phrase("The readings are issued as far as an approval covers their devices.")]
-        }
-        return [Phrase("The certificates are issued.")]
-    }
-
     /// An entry binds its windows, unless a meter has signed the rows as they were submitted. The
     /// ledger refuses an entry of which the node has no rows, and the others go on.
-    private func boundRows(of entry: some EntryOfReadings, _ recorded: RecordedEntry) async throws
+    func boundRows(of entry: some EntryOfReadings, _ recorded: RecordedEntry) async throws
         -> [ReadRow]
     {
         recorded.rows.isEmpty || Transaction.readsRoot(of: recorded.rows) == entry.readsRoot

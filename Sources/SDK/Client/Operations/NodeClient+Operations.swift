@@ -76,7 +76,14 @@ extension NodeClient {
     /// The events of each step, if the ledger would accept them all now.
     func dryRun(_ plan: Plan) async throws -> [V1.Events] {
         guard !plan.steps.isEmpty else { return [] }
+        let requestsAllowance: Bool =
+            try await plan.steps.first(where: \.signer.usesAllowance)?.signer.rulesAwaitRequest()
+            ?? false
         let steps: [String] = try plan.steps.enumerated().map { position, step in
+            var step: Plan.Content = step
+            if requestsAllowance, step.signer.usesAllowance {
+                step.action = step.action.requestingAllowance ?? step.action
+            }
             let keys: [(key: any AccountKey, nonce: Nonce)] = step.signer.keys.map {
                 ($0, Nonce(0))
             }

@@ -53,6 +53,7 @@ extension Plan.Content {
         var body: ProtoTransactionBody = common
         body.account = signer.account.rawValue
         body.action = action
+        if let channel { body.channel = channel }
         body.refersBack = reference.map { UInt32(position - $0.position) } ?? 0
         return body
     }

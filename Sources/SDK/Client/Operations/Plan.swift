@@ -36,6 +36,8 @@ package final class Plan: Sendable {
         package let signer: Signer
         package let reference: Step?
         package var document: (draft: DocumentDraft, contents: Document)?
+        /// Replaces the operation's channel.
+        var channel: ProtoChannel?
     }
 
     private struct State {
@@ -45,6 +47,9 @@ package final class Plan: Sendable {
         var consequences: Phrase?
         var result: Result?
         var isLast: Bool = true
+        var isPreview: Bool = false
+        var refusals: Int = 0
+        var isFull: Bool = false
     }
 
     /// The steps of this operation's earlier rounds, in order.
@@ -52,7 +57,7 @@ package final class Plan: Sendable {
     /// How often this run's plans were overtaken by other work.
     package let lostRaces: Int
     let network: Digest
-    private let signer: Signer
+    let signer: Signer
     /// The same for every plan of this round, and known only to the signing key.
     private let seed: [UInt8]
     private let state: Mutex<State> = .init(State())
@@ -86,6 +91,23 @@ package final class Plan: Sendable {
         get { state.withLock { $0.isLast } }
         set { state.withLock { $0.isLast = newValue } }
     }
+
+    /// Whether it is only shown, and will not be signed.
+    package internal(set) var isPreview: Bool {
+        get { state.withLock { $0.isPreview } }
+        set { state.withLock { $0.isPreview = newValue } }
+    }
+
+    /// The number of steps that dry runs have refused after other steps.
+    var refusals: Int {
+        get { state.withLock { $0.refusals } }
+        set { state.withLock { $0.refusals = newValue } }
+    }
+
+    /// Whether a step had to wait for the next round, so that all later ones must wait too.
+    package var isFull: Bool { state.withLock { $0.isFull } }
+
+    func markFull() { state.withLock { ($0.isFull, $0.isLast) = (true, false) } }
 
     /// Unpredictable bytes that stay the same when the round is planned again.
     package func secret(_ purpose: String) -> Digest { .keyed(seed, over: Array(purpose.utf8)) }
@@ -142,7 +164,17 @@ package final class Plan: Sendable {
         }
     }
 
-    private func append(_ content: Content) -> Step {
+    /// Removes steps that have written to no thread.
+    func removeSteps(from position: Int) {
+        state.withLock { state in
+            for step in state.steps[position...] {
+                state.bytes -= Self.size(of: step.action, step.reads, keys: step.signer.keys.count)
+            }
+            state.steps.removeSubrange(position...)
+        }
+    }
+
+    func append(_ content: Content) -> Step {
         if let thread = content.action.thread { require(unchanged: .thread(thread)) }
         let size: Int = Self.size(
             of: content.action, content.reads, keys: content.signer.keys.count)

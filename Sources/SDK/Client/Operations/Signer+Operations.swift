@@ -27,6 +27,7 @@ extension Signer {
         -> PreviewedPlan<Value>
     {
         let plan: Plan = try await blankPlan()
+        plan.isPreview = true
         let value: Value = try await procedure(plan)
         return PreviewedPlan(value: value, plan: plan, events: try await client.dryRun(plan))
     }

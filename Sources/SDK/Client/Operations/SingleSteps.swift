@@ -39,7 +39,8 @@ struct SingleSteps {
                 try await uploads.upload([step])
                 let isDeciding: Bool = plan.isLast && position == steps.count - 1
                 let receipt: FinalReceipt = try await Signer.repeatable(if: !isDeciding) {
-                    try await step.signer.submit(step.action, reads: step.reads, channel: channel)
+                    try await step.signer.submit(
+                        step.action, reads: step.reads, channel: step.channel ?? channel)
                 }
                 final.append(receipt)
                 sent.append(receipt)

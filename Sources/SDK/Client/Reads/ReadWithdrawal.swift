@@ -47,12 +47,18 @@ package struct ReadWithdrawal {
     package func submit(
         rows: [Int]?, _ signer: Signer, channel: ProtoChannel
     ) async throws -> FinalReceipt {
+        try await signer.submit(
+            .withdrawReads(action(forRows: rows)), reads: recorded, channel: channel)
+    }
+
+    /// - Parameter rows: ascending, from 0; nil for all.
+    package func action(forRows rows: [Int]?) -> ProtoWithdrawReads {
         let placed: [ProtoPlacedRows] = parts(of: rows ?? Array(recorded.indices))
         var action = ProtoWithdrawReads()
         action.entry = placed.first?.entry ?? entry.rawValue
         if rows != nil || placed.count > 1 { action.rows = placed.first?.rows ?? [] }
         action.later = Array(placed.dropFirst())
-        return try await signer.submit(.withdrawReads(action), reads: recorded, channel: channel)
+        return action
     }
 }
 

@@ -3,103 +3,97 @@ import LedgerSchema
 import Localization
 package import Primitives
 import SwiftProtobuf
-package import Wire
+import Wire
 
 /// An owner's answers to a reservation of its devices.
 package struct ReservationAnswers: Sendable {
     private let signer: Signer
-    private let channel: ProtoChannel
 
-    package init(_ signer: Signer, channel: ProtoChannel) {
-        self.signer = signer
-        self.channel = channel
-    }
+    /// - Parameter signer: of the owner, who need not be the account that runs the plan.
+    package init(_ signer: Signer) { self.signer = signer }
 
-    /// The devices that an answer is about.
+    /// Adds the steps that give devices, or decline. The plan is not the last if some are left.
     ///
-    /// - Throws: a refusal before any of several transactions is signed. The ledger itself takes a
-    ///   no for a device that was given, and changes nothing.
-    package func checked(_ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool) async throws
-        -> DeviceRanges
+    /// - Parameter chosen: nil for all that are asked for and were not given yet.
+    /// - Returns: the devices that this round and the later ones are about.
+    @discardableResult
+    package func add(to plan: Plan, _ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool)
+        async throws -> DeviceRanges
     {
         let asked: RequestedDevices = try await signer.client.survey.requested(
             of: signer.account, by: entry)
-        let own: DeviceRanges = asked.all.filter {
-            chosen?.contains($0) ?? !asked.given.contains($0)
+        let answered: DeviceRanges = Self.devices(answeredIn: plan.earlier).intersection(asked.all)
+        let open: DeviceRanges = (chosen ?? asked.all).removing(asked.given).removing(answered)
+        if answered.count == 0 { try check(chosen, among: asked, declined: declined) }
+        let actions: [AnyAction] = Array(open.devices)
+            .batched(upTo: LedgerLimits.devicesPerTransaction).map { batch in
+                var action: ProtoAnswerReservation = .init()
+                action.reservation = entry.rawValue
+                action.devices = DeviceRanges(batch).messages
+                action.declined = declined
+                return .answerReservation(action)
+            }
+        try await plan.add(asManyAsFit: actions.map { Plan.Candidate($0, by: signer) })
+        if !declined, open.overlaps(asked.all.removing(asked.free)), asked.free.count > 0 {
+            try await explainRefusal(of: plan, offering: asked.free)
         }
+        return open
+    }
+
+    /// The devices that some steps have given or declined.
+    package static func devices(answeredIn receipts: [FinalReceipt]) -> DeviceRanges {
+        var ranges: [ProtoDeviceRange] = []
+        for case .answerReservation(let answer) in receipts.compactMap(\.action) {
+            ranges += answer.devices
+        }
+        return DeviceRanges(merging: ranges)
+    }
+
+    /// The ledger takes a no for a device that was given, and changes nothing.
+    private func check(_ chosen: DeviceRanges?, among asked: RequestedDevices, declined: Bool)
+        throws
+    {
         func refusal(_ sentences: Phrase?...) -> ClientFailure {
             .refused(Phrase(sentences: sentences.compactMap(\.self)))
         }
-        let release = Phrase("Only the buyer can release them.")
-        guard chosen != nil || asked.all.count > 0 else {
-            throw refusal(
-                Phrase(
-                    "The reservation asks for no device of {account}.",
-                    ["account": "\(signer.account)"]))
+        let release: Phrase? = declined ? Phrase("Only the buyer can release them.") : nil
+        let account: String = signer.account.description
+        guard let chosen else {
+            guard asked.all.removing(asked.given).count == 0 else { return }
+            throw asked.all.count == 0
+                ? refusal(
+                    Phrase("The reservation asks for no device of {account}.", ["account": account])
+                )
+                : refusal(
+                    Phrase(
+                        "All requested devices of {account} are already committed.",
+                        ["account": account]), release)
         }
-        guard chosen != nil || own.count > 0 else {
-            throw refusal(
-                Phrase(
-                    "All requested devices of {account} are already committed.",
-                    ["account": "\(signer.account)"]), declined ? release : nil)
-        }
-        if let others = chosen?.removing(own), others.count > 0 {
+        let others: DeviceRanges = chosen.removing(asked.all)
+        guard others.count == 0 else {
             throw refusal(
                 Phrase(
                     "These devices are not yours, or not asked for: {devices}.",
                     ["devices": others.text]))
         }
-        let given = own.intersection(asked.given)
-        if declined, given.count > 0 {
+        let given: DeviceRanges = chosen.intersection(asked.given)
+        if declined ? given.count > 0 : given == chosen {
             throw refusal(
                 Phrase("These devices are already committed: {devices}.", ["devices": given.text]),
                 release)
         }
-        if !declined { try requireFree(own, among: asked) }
-        return chosen ?? own
     }
 
-    private func requireFree(_ devices: DeviceRanges, among asked: RequestedDevices) throws {
-        func named(_ others: DeviceRanges) -> String? {
-            devices.overlaps(others) ? devices.intersection(others).text : nil
+    /// The ledger names only the first device that it refuses.
+    private func explainRefusal(of plan: Plan, offering free: DeviceRanges) async throws {
+        do {
+            _ = try await plan.tried()
+        } catch ClientFailure.refused(let refusal) where refusal.field?.hasSuffix("devices") == true
+        {
+            let offer = Phrase("You can commit {devices}.", ["devices": free.text])
+            var reason: FailureReason = .init(Phrase(sentences: [refusal.message, offer]))
+            reason.number = refusal.number
+            throw ClientFailure.refused(reason)
         }
-        let promised: Phrase? = named(asked.promised).map {
-            Phrase(
-                """
-                These devices are promised to another buyer or an attested pool in that time: \
-                {devices}.
-                """, ["devices": $0])
-        }
-        let suspended: Phrase? = named(asked.suspended).map {
-            Phrase("These devices are suspended: {devices}.", ["devices": $0])
-        }
-        guard promised != nil || suspended != nil else { return }
-        let free: Phrase? = named(asked.free).map {
-            Phrase("You can commit {devices}.", ["devices": $0])
-        }
-        throw ClientFailure.refused(
-            Phrase(sentences: [promised, suspended, free].compactMap(\.self)))
-    }
-
-    /// Gives devices, or declines: in several transactions where they are more than go into one.
-    ///
-    /// - Parameter chosen: nil for all that are asked for and were not given yet.
-    /// - Returns: how many devices it was about.
-    package func answer(
-        _ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool
-    ) async throws -> UInt64 {
-        let all = Array(try await checked(entry, chosen, declined: declined).devices)
-        try await WorkProgress.forEach(all.batched(upTo: LedgerLimits.devicesPerTransaction)) {
-            batch in
-            let part = DeviceRanges(batch)
-            _ = try await signer.submit(
-                .answerReservation(
-                    .with {
-                        $0.reservation = entry.rawValue
-                        $0.devices = part.messages
-                        $0.declined = declined
-                    }), channel: channel)
-        }
-        return UInt64(all.count)
     }
 }

@@ -7,15 +7,7 @@ import SwiftProtobuf
 package import Wire
 
 /// Changes an owner's registered devices. A nil time means now.
-package struct DeviceEditor: Sendable {
-    private let signer: Signer
-    private let channel: ProtoChannel
-
-    package init(_ signer: Signer, channel: ProtoChannel) {
-        self.signer = signer
-        self.channel = channel
-    }
-
+package enum DeviceEditor {
     /// The action that changes a device's latest details, which may not be in force yet.
     package static func revision(
         of id: DeviceID, from start: Timestamp?, _ client: NodeClient,
@@ -53,27 +45,34 @@ package struct DeviceEditor: Sendable {
             ["id": id.description])
     }
 
-    package func revise(
-        _ id: DeviceID, from start: Timestamp?,
-        _ change: (ProtoDeviceDetails) throws -> ProtoDeviceDetails
+    package static func newMeter(of id: DeviceID, _ serialHash: Digest) -> ProtoHandOverMeter {
+        .with { ($0.device, $0.meterHash) = (id.rawValue, Data(serialHash.bytes)) }
+    }
+
+    /// Adds a step for each device that is still open.
+    ///
+    /// - Parameters:
+    ///   - ids: ascending.
+    ///   - owner: the signer for a device, if that is not the plan's.
+    package static func close(
+        _ ids: [DeviceID], in plan: Plan, _ client: NodeClient,
+        by owner: (V1.Device) -> Signer? = { _ in nil },
+        from end: (V1.Device) async throws -> Timestamp?
     ) async throws {
-        let update = try await Self.revision(of: id, from: start, signer.client, change)
-        _ = try await signer.submit(.updateDevice(update), channel: channel)
-    }
-
-    package func replaceMeter(of id: DeviceID, by serialHash: Digest) async throws {
-        let handOver = ProtoHandOverMeter.with {
-            ($0.device, $0.meterHash) = (id.rawValue, Data(serialHash.bytes))
+        var rest: [DeviceID] = ids
+        if case .closeDevice(let last) = plan.earlier.last?.action {
+            rest.removeAll { $0 <= last.device }
         }
-        _ = try await signer.submit(.handOverMeter(handOver), channel: channel)
-    }
-
-    /// Each device takes a transaction of its own, so others may be closed if one is refused.
-    package func close(_ ids: [DeviceID], from end: Timestamp?) async throws {
-        try await signer.submit(
-            all: ids.map { id in
-                .closeDevice(
-                    .with { ($0.device, $0.effective) = (id.rawValue, end?.rawValue ?? 0) })
-            }, channel: channel)
+        for batch in rest.batched(upTo: LedgerLimits.groupSteps) where !plan.isFull {
+            let devices: [DeviceID: V1.Device] = try await client.devices(batch)
+            var candidates: [Plan.Candidate] = []
+            for device in batch.compactMap({ devices[$0] }) where device.status == .active {
+                var action: ProtoCloseDevice = .init()
+                action.device = device.id.rawValue
+                action.effective = try await end(device)?.rawValue ?? 0
+                candidates.append(.init(.closeDevice(action), by: owner(device)))
+            }
+            try await plan.add(asManyAsFit: candidates)
+        }
     }
 }

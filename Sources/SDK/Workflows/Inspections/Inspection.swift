@@ -123,10 +123,10 @@ struct PlanNote {
 
     /// - Parameter key: hides the secret from the node, whose authority may propose the seed's
     ///   block.
-    init(_ plan: ProtoInspectionPlan, for key: PublicKey?) throws {
+    init(_ plan: ProtoInspectionPlan, random: [UInt8], for key: PublicKey?) {
         self.plan = plan
         self.key = key
-        random = try KeyFile.random().seed
+        self.random = random
     }
 
     /// Ed25519 is deterministic, so a key gives the same secret each time.

@@ -55,7 +55,7 @@ extension RecallCase {
                 opener: recall.opener,
                 producer: recall.producer
             ) {
-                account.kind.mayRecall && accounts[$0].map(account.mayAccuse) == true
+                account.kind.mayRecall && accounts[$0].map(account.seemsIndependent) == true
             }
         }
     }

@@ -3,52 +3,51 @@ import Ledger
 import LedgerSchema
 import Localization
 import Primitives
+import Wire
 
 /// Withdraws readings by device and day, so that nobody needs their entries and rows.
-extension Business {
-    func consequences(ofWithdrawing input: inout RequestReader) async throws -> Phrase {
-        Self.consequences(ofWithdrawing: try await readingsToWithdraw(&input))
-    }
-
-    /// Each entry takes a transaction. A repetition withdraws only what is left.
-    func withdrawReadings(_ input: inout RequestReader) async throws -> Outcome {
-        let isConfirmed: Bool = input.flag(.confirmed) == true
-        let readings: [RecordedReads.Read] = try await readingsToWithdraw(&input)
-        guard isConfirmed else {
-            throw InvalidRequest([.confirmed: Self.consequences(ofWithdrawing: readings)])
+extension FleetSteps {
+    /// Each entry takes a step.
+    func withdrawReadings(_ input: inout RequestReader) async throws -> Summary {
+        // Readings that arrive between two rounds were not confirmed.
+        let end: LogIndex = plan.earlier.first?.index ?? LogIndex(.max)
+        let readings: [RecordedReads.Read] = try await readingsToWithdraw(&input).filter {
+            $0.entry < end
         }
-        var latest: LogIndex = .init(0)
-        var done: Int = 0
-        var lost: UInt64 = 0
-        var result: Phrase {
-            Phrase(
-                "Withdrawn readings: {part} of {total}. Other readings lost {energy} kWh.",
-                [
-                    "part": done, "total": readings.count,
-                    "energy": PhraseValue.number(lost.thousandth),
-                ])
-        }
+        plan.consequences = Self.consequences(ofWithdrawing: readings)
+        var candidates: [Plan.Candidate] = []
+        let entries: [LogIndex: [RecordedReads.Read]] = Dictionary(grouping: readings, by: \.entry)
+        var rowCount: Int = 0
         // The latest first, since a counter goes back one reading at a time.
-        for (entry, rows) in Dictionary(grouping: readings, by: \.entry).sorted(by: {
-            $0.key > $1.key
-        }) {
-            do {
-                let isLast: Bool = done + rows.count == readings.count
-                let receipt: FinalReceipt = try await Signer.repeatable(if: !isLast) {
-                    try await ReadWithdrawal(placedFor: entry, client)
-                        .submit(rows: rows.map { Int($0.place) }.sorted(), signer, channel: channel)
-                }
-                latest = receipt.index
-                done += rows.count
-                lost += receipt.events.first(V1.ReadsWithdrawn.self)?.lostWattHours ?? 0
-            } catch ClientFailure.refused(let reason) where done > 0 {
-                throw ClientFailure.refused(Phrase(sentences: [result, reason.phrase]))
+        for (entry, rows) in entries.sorted(by: { $0.key > $1.key }) {
+            // No round takes more, so the other entries need not be read.
+            guard candidates.count < LedgerLimits.groupSteps, rowCount < Self.rowsPerRound else {
+                plan.isLast = false
+                break
             }
+            let withdrawal: ReadWithdrawal = try await .init(placedFor: entry, client)
+            let action: ProtoWithdrawReads = withdrawal.action(
+                forRows: rows.map { Int($0.place) }.sorted())
+            candidates.append(.init(.withdrawReads(action), reads: withdrawal.recorded))
+            rowCount += withdrawal.recorded.count
         }
-        return Outcome(number: latest, message: result)
+        try await plan.add(asManyAsFit: candidates)
+        try await requireConfirmation(&input)
+        return Summary { receipts in
+            let events: [V1.ReadsWithdrawn] = receipts.flatMap {
+                $0.events.all(V1.ReadsWithdrawn.self)
+            }
+            let count: Int = events.reduce(0) { $0 + $1.count }
+            let lost: UInt64 = events.reduce(0) { $0 + $1.lostWattHours }
+            return Phrase(
+                "Withdrawn readings: {part} of {total}. Other readings lost {energy} kWh.",
+                ["part": count, "total": count, "energy": PhraseValue.number(lost.thousandth)])
+        }
     }
 
-    /// - Returns: at least one.
+    private static let rowsPerRound: Int = 10 * LedgerLimits.readsPerTransaction
+
+    /// - Returns: in the first round, at least one.
     private func readingsToWithdraw(_ input: inout RequestReader) async throws -> [RecordedReads
         .Read]
     {
@@ -60,7 +59,7 @@ extension Business {
             input.invalid.problems[.until] = Phrase("It must be after the first day.")
         }
         try input.invalid.check()
-        try await requireOwn(devices)
+        try await business.requireOwn(devices)
         let periods: [DevicePeriod] = try await client.devices(devices.devices).values.compactMap {
             device in
             device.details.map {
@@ -81,7 +80,7 @@ extension Business {
                 throw InvalidRequest([.until: Phrase("Withdraw at most 5,000 readings at a time.")])
             }
         }
-        guard !found.isEmpty else {
+        guard !found.isEmpty || !isFirstRound else {
             throw InvalidRequest([.from: Phrase("No reading has its middle in these days.")])
         }
         return found

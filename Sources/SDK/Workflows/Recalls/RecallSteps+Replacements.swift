@@ -6,10 +6,9 @@ import Primitives
 import Wire
 
 /// Gives holders a producer's D-RECs for their recalled ones, or waives them.
-extension Business {
+extension RecallSteps {
     /// The part of a plan that this account can sign.
     private struct Settlement {
-        let number: LogIndex
         let steps: [ProtoRecall]
         let owed: UInt64
         let isWaiver: Bool
@@ -29,21 +28,23 @@ extension Business {
         }
     }
 
-    func replaceRecalled(_ input: inout RequestReader) async throws -> Outcome {
+    func replace(_ input: inout RequestReader) async throws -> Summary {
         let settlement: Settlement = try await settlement(&input)
-        try await submit(inTurn: settlement.steps.map { .recall($0) })
-        let amount: UInt64 = settlement.amount
-        let done: Phrase =
-            settlement.isWaiver
-            ? Phrase("{amount} kWh are settled.", ["amount": amount])
-            : Phrase("{amount} kWh are replaced.", ["amount": amount])
-        return Outcome(
-            number: settlement.number, message: Phrase(sentences: [done] + settlement.shortage))
+        if isFirstRound { plan.consequences = try await consequences(of: settlement) }
+        try await plan.add(asManyAsFit: settlement.steps.map { .init(.recall($0)) })
+        return Summary { receipts in
+            let amount: UInt64 = receipts.flatMap { $0.events.all(V1.RecallChanged.self) }
+                .flatMap(\.ranges).kilowattHours
+            let done: Phrase =
+                settlement.isWaiver
+                ? Phrase("{amount} kWh are settled.", ["amount": amount])
+                : Phrase("{amount} kWh are replaced.", ["amount": amount])
+            return Phrase(sentences: [done] + settlement.shortage)
+        }
     }
 
     /// Names who gets which D-RECs.
-    func consequences(ofReplacing input: inout RequestReader) async throws -> Phrase {
-        let settlement: Settlement = try await settlement(&input)
+    private func consequences(of settlement: Settlement) async throws -> Phrase {
         guard !settlement.isWaiver else {
             return Phrase(
                 "You waive the replacements for {amount} kWh. This cannot be undone.",
@@ -72,7 +73,7 @@ extension Business {
         return Phrase(sentences: shares + [total])
     }
 
-    /// It has at least one step.
+    /// In the first round it has at least one step.
     private func settlement(_ input: inout RequestReader) async throws -> Settlement {
         let recall: RecallCase = try await recallCase(&input)
         let isProducer: Bool = account == recall.first.producer
@@ -99,31 +100,30 @@ extension Business {
             }
         }
         let settlement: Settlement = .init(
-            number: recall.number, steps: steps, owed: debts.flatMap(\.ranges).kilowattHours,
-            isWaiver: isWaiver)
-        guard !steps.isEmpty else {
+            steps: steps, owed: debts.flatMap(\.ranges).kilowattHours, isWaiver: isWaiver)
+        guard !steps.isEmpty || !isFirstRound else {
             throw ClientFailure.refused(Phrase(sentences: settlement.shortage))
         }
         return settlement
     }
 
-    /// All debts for the producer, and its own final ones for a holder; never empty.
+    /// All debts for the producer, and its own final ones for a holder.
     private func due(among debts: [ReplacementPlan.Debt], of recall: RecallCase) throws
         -> [ReplacementPlan.Debt]
     {
         if account == recall.first.producer {
-            guard debts.isEmpty else { return debts }
+            guard debts.isEmpty, isFirstRound else { return debts }
             throw ClientFailure.refused(
                 recall.owed > 0
                     ? Phrase("The rest is in paid sales. Deliver them, and then replace it.")
                     : Phrase("You owe nothing for this recall."))
         }
         let own: [ReplacementPlan.Debt] = debts.filter { $0.holder == account }
-        guard !own.isEmpty else {
+        guard !own.isEmpty || !isFirstRound else {
             throw ClientFailure.refused(Phrase("This recall owes you nothing."))
         }
         let due: [ReplacementPlan.Debt] = own.filter { $0.recall.status == .final }
-        guard !due.isEmpty else {
+        guard !due.isEmpty || !isFirstRound else {
             throw ClientFailure.refused(
                 Phrase("A holder can take replacements once the recall is final."))
         }

@@ -8,36 +8,42 @@ import SwiftProtobuf
 import Wire
 
 /// An inspector's steps: the draw, a finding for each visit, and the publication.
-extension Business {
+struct InspectionSteps: Planner {
     private static let usualDraws: UInt64 = 299
     private static let usualDays: UInt64 = 30
 
+    let business: Business
+    let plan: Plan
+
     // MARK: Drawing
 
-    func drawSample(_ input: inout RequestReader) async throws -> Outcome {
-        let deadline: UInt64 = deadline(&input)
-        let plan: ProtoInspectionPlan = try await plan(&input)
-        let entry: LogIndex
-        var sentences: [Phrase] = []
-        if let begun = try await unfinishedDraw(of: plan) {
-            sentences.append(Phrase("You have already drawn this plan, and that draw stands."))
-            entry = begun
-        } else {
-            entry = try await draw(plan, until: deadline)
+    func drawSample(_ input: inout RequestReader) async throws -> Summary {
+        var entry: LogIndex? = plan.earlier.last?.index
+        if isFirstRound {
+            let deadline: UInt64 = deadline(&input)
+            let terms: ProtoInspectionPlan = try await terms(&input)
+            plan.require(unchanged: .documents(of: account))
+            entry = try await standingDraw(of: terms)
+            if entry == nil { try await draw(terms, until: deadline) }
         }
+        guard let entry else { return .recorded }
         let drawn: V1.Inspection = try await client.get(.inspection(entry))
         // The seed needs the next block, which an idle network makes only after a minute.
-        if try await client.find(.block(Height(drawn.block.rawValue + 1))) == nil {
+        let next: Height = .init(drawn.block.rawValue + 1)
+        if try await client.find(.block(next)) == nil || !isFirstRound {
             let note: Phrase = Phrase("Inspection {number}", ["number": entry.urlText])
-            try await submit(reply(["note": note.localized], [], to: drawn.document))
+            try await plan.add(replyDraft(["note": note.localized], to: drawn.document))
         }
-        let count: Int = try await Inspection(entry, client, as: self)?.visits.count ?? 0
-        sentences.append(
-            Phrase(
+        plan.result = .entry(entry)
+        return Summary { _ in
+            let count: Int = try await Inspection(entry, client, as: business)?.visits.count ?? 0
+            let stands = Phrase("You have already drawn this plan, and that draw stands.")
+            let visits = Phrase(
                 "{count} device is drawn. Record its visit by {day}.",
                 plural: "{count} devices are drawn. Record their visits by {day}.", count: count,
-                ["day": CivilDay(Timestamp(drawn.deadline.rawValue - 1))]))
-        return Outcome(number: entry, message: Phrase(sentences: sentences))
+                ["day": CivilDay(Timestamp(drawn.deadline.rawValue - 1))])
+            return Phrase(sentences: (isFirstRound ? [stands] : []) + [visits])
+        }
     }
 
     private func deadline(_ input: inout RequestReader) -> UInt64 {
@@ -53,7 +59,7 @@ extension Business {
         return end
     }
 
-    private func plan(_ input: inout RequestReader) async throws -> ProtoInspectionPlan {
+    private func terms(_ input: inout RequestReader) async throws -> ProtoInspectionPlan {
         var plan: ProtoInspectionPlan = ProtoInspectionPlan()
         plan.start = input.day(.from)?.rawValue ?? 0
         plan.end = input.day(.until)?.rawValue ?? .max
@@ -66,10 +72,9 @@ extension Business {
             input.invalid.problems[.buyer] = Phrase("Name a producer or a buyer, not both.")
         }
         try input.invalid.check()
-        let own: V1.Account = try await inspector()
         if let name = input.text(.producer) {
             let producer: AccountID? = try await input.invalid.attempt(.producer) {
-                try await independent(of: client.account(called: name), own)
+                try await inspectable(client.account(called: name))
             }
             plan.producer = producer?.rawValue ?? 0
         }
@@ -83,21 +88,10 @@ extension Business {
         return plan
     }
 
-    /// The ledger checks this too, but only after the plan would have been stored.
-    private func inspector() async throws -> V1.Account {
+    /// A draw hides its producer, so the ledger would refuse only the findings, after the visits.
+    private func inspectable(_ owner: AccountID) async throws -> AccountID {
         let own: V1.Account = try await client.get(.account(account))
-        guard own.kind.mayReview else {
-            throw ClientFailure.refused(Phrase("Only a reviewer can inspect."))
-        }
-        return own
-    }
-
-    @discardableResult
-    private func independent(of owner: AccountID, _ own: V1.Account, vouches: Bool = false)
-        async throws -> AccountID
-    {
-        let other: V1.Account = try await client.get(.account(owner))
-        guard vouches ? own.mayReview(other) : own.mayAccuse(other) else {
+        guard try await own.seemsIndependent(of: client.get(.account(owner))) else {
             throw ClientFailure.refused(
                 Phrase(
                     "You are not independent of {id}, so you cannot inspect its devices.",
@@ -129,84 +123,86 @@ extension Business {
         return ranges
     }
 
-    /// A repeated command continues its draw, since a second one would look like a search for a
-    /// convenient sample.
-    private func unfinishedDraw(of plan: ProtoInspectionPlan) async throws -> LogIndex? {
+    /// A second draw of the same plan would look like a search for a convenient sample.
+    private func standingDraw(of plan: ProtoInspectionPlan) async throws -> LogIndex? {
         for one in try await client.all(.inspections(inspector: account))
         where one.status == .open && one.deadline > now {
-            let opened: OpenedDocument = try await documents.open([header(one.document)])[0]
+            let opened: OpenedDocument = try await business.documents.open([
+                business.header(one.document)
+            ])[0]
             if (try? PlanNote(opened))?.plan == plan { return one.entry }
         }
         return nil
     }
 
-    private func draw(_ plan: ProtoInspectionPlan, until deadline: UInt64) async throws -> LogIndex
-    {
+    private func draw(_ terms: ProtoInspectionPlan, until deadline: UInt64) async throws {
         let trial: V1.InspectionSample = try await client.sample(
-            of: plan, before: nil, seed: Digest.sha256([]))
+            of: terms, before: nil, seed: Digest.sha256([]))
         guard trial.frameWattHours > 0 else {
             throw ClientFailure.refused(Phrase("No energy was issued for that period and scope."))
         }
-        // A portal holds its users' keys anyway, and several of them share the visits.
-        let note: PlanNote = try .init(plan, for: channel == .cli ? signer.keys[0].publicKey : nil)
+        let key: any AccountKey = business.signer.keys[0]
+        // A portal holds its users' keys anyway, and several of them share the visits. The day
+        // renews the secret if an idempotency key is used again after it has expired.
+        let note: PlanNote = .init(
+            terms, random: plan.secret("draw \(CivilDay(now).text)").bytes,
+            for: business.channel == .cli ? key.publicKey : nil)
         var action: ProtoInspect = ProtoInspect()
         action.step = .draw
-        action.commitment = try Data(plan.commitment(secret: note.secret(signer.keys[0])).bytes)
+        action.commitment = try Data(terms.commitment(secret: note.secret(key)).bytes)
         action.deadline = deadline
-        action.document = try await openCase(note.fields, to: []).rawValue
-        return try await submit(.inspect(action))
+        try plan.add(.inspect(action), referringTo: plan.add(DocumentDraft(.case, note.fields)))
+        plan.isLast = false
     }
 
     // MARK: Visits
 
-    func ownInspection(_ input: inout RequestReader) async throws -> Inspection {
+    private func ownInspection(_ input: inout RequestReader) async throws -> Inspection {
         let number: LogIndex = try input.subject(.inspection)
-        guard let found = try await Inspection(number, client, as: self),
+        guard let found = try await Inspection(number, client, as: business),
             found.summary.inspector == account
         else { throw InvalidRequest([.inspection: Phrase("You have drawn no such inspection.")]) }
         guard found.summary.status != .published else {
             throw ClientFailure.refused(Phrase("It is already published."))
         }
+        plan.result = .entry(found.summary.entry)
         return found
     }
 
-    func recordVisit(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome
+    func recordVisit(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Summary
     {
         let inspection: Inspection = try await ownInspection(&input)
         var finding: ProtoInspectionFinding = Self.finding(&input, among: inspection.visits)
         let note: String = input.words(.note)
         try input.invalid.check()
-        guard now < inspection.summary.deadline else {
-            throw ClientFailure.refused(Phrase("The last day for visits has passed."))
-        }
         let device: V1.Device = try await client.get(.device(DeviceID(finding.device)))
-        try await independent(of: device.owner, inspector(), vouches: finding.outcome == .confirmed)
-        // A correction without new evidence keeps the old, unless that was erased.
-        if let old = inspection.visits.first(where: { $0.drawn.device == device.id })?.finding?
-            .document, try await !header(old).withdrawn
-        {
-            finding.evidence = old
-        }
+        var evidence: Plan.Step?
         if !note.isEmpty || !files.isEmpty {
             let subject: Phrase = Phrase("Inspection of {id}", ["id": device.id.description])
             let fields: [String: String] = [
                 "subject": subject.localized, "about": device.id.description, "note": note,
             ]
-            finding.evidence = try await Signer.repeatable {
-                try await openCase(fields, files: files, to: [device.owner, .initiative])
-            }
+            evidence = try plan.add(
+                DocumentDraft(
+                    .case, fields, files: files.map(\.attached),
+                    readers: [device.owner, .initiative]))
+        } else {
+            // A correction without new evidence keeps the old, unless that was erased.
+            plan.require(unchanged: .documents(of: account))
+            let old: LogIndex? = inspection.visits.first { $0.drawn.device == device.id }?.finding?
+                .document
+            if let old, try await !business.header(old).withdrawn { finding.evidence = old }
         }
         var action: ProtoInspect = ProtoInspect()
         action.step = .findings
         action.inspection = inspection.summary.entry.rawValue
         action.findings = [finding]
-        try await submit(.inspect(action))
+        plan.add(.inspect(action), referringTo: evidence)
         let left: Int = inspection.visits.count {
             $0.finding == nil && $0.drawn.device != device.id
         }
-        return Outcome(
-            number: inspection.summary.entry,
-            message: Phrase(
+        return Summary(
+            Phrase(
                 "{id}: {outcome}. Visits left: {number}.",
                 ["id": device.id.description, "outcome": finding.outcome.phrase, "number": left]))
     }
@@ -239,23 +235,22 @@ extension Business {
 
     // MARK: Publishing
 
-    func publishInspection(_ input: inout RequestReader) async throws -> Outcome {
+    func publish(_ input: inout RequestReader) async throws -> Summary {
         let inspection: Inspection = try await ownInspection(&input)
-        let isConfirmed: Bool = input.flag(.confirmed) ?? false
-        try input.invalid.check()
-        let consequences: Phrase = try inspection.consequencesOfPublishing()
-        guard isConfirmed, let plan = inspection.plan else {
-            throw InvalidRequest([.confirmed: consequences])
-        }
+        plan.consequences = try inspection.consequencesOfPublishing()
         var action: ProtoInspect = ProtoInspect()
         action.step = .reveal
         action.inspection = inspection.summary.entry.rawValue
-        action.plan = plan
+        action.plan = inspection.plan ?? .init()
         action.secret = Data(inspection.secret)
         action.sample = inspection.sample
-        try await submit(.inspect(action))
-        return Outcome(
-            number: inspection.summary.entry,
-            message: Phrase(sentences: [Phrase("The inspection is published."), inspection.result]))
+        plan.add(.inspect(action))
+        try await requireConfirmation(&input)
+        return Summary { _ in
+            // A colleague may have recorded a visit meanwhile.
+            let published: Inspection =
+                try await Inspection(inspection.summary.entry, client, as: nil) ?? inspection
+            return Phrase(sentences: [Phrase("The inspection is published."), published.result])
+        }
     }
 }

@@ -1,4 +1,3 @@
-package import Client
 import Wire
 
 extension V1.Review {

@@ -1,6 +1,6 @@
 import Client
 import Foundation
-package import Ledger
+import Ledger
 import LedgerSchema
 import Localization
 package import Primitives
@@ -8,12 +8,12 @@ import Wire
 
 /// A reviewer's standing approvals. The ledger has all that they have done, so a kill or a restore
 /// never lets them exceed their terms.
-extension Business {
+extension ReviewSteps {
     /// Checks the terms, and tells them to the owner.
     package func announceProductLine(on papers: LogIndex, _ text: @escaping RequestText)
         async throws -> ProductLine
     {
-        let header: V1.DocumentHeader = try await thread(papers).first.header
+        let header: V1.DocumentHeader = try await business.thread(papers).first.header
         guard header.kind == .evidence,
             try await client.get(.account(account)).mayReview(client.get(.account(header.author)))
         else {
@@ -22,9 +22,9 @@ extension Business {
         var input: RequestReader = .init { text($0).flatMap { $0.isEmpty ? nil : $0 } }
         let line: ProductLine = try await .init(
             header, logSize: client.get(.status).logSize, at: now, &input)
-        try await submit(
-            reply(
-                ["note": line.sentence.localized, DocumentThread.productLineField: "yes"], [],
+        try await plan.add(
+            replyDraft(
+                ["note": line.sentence.localized, DocumentThread.productLineField: "yes"],
                 to: papers))
         return line
     }
@@ -33,7 +33,9 @@ extension Business {
     ///
     /// - Throws: ``ProductLine/Ended``.
     package func approveNewDevices(of line: ProductLine) async throws {
-        let thread: DocumentThread = try await thread(LogIndex(line.papers))
+        let thread: DocumentThread = try await business.thread(LogIndex(line.papers))
+        // The reviewer may be declining some of the devices.
+        plan.require(unchanged: .thread(thread.number))
         let covered: Set<DeviceID> = try await approvedSoFar(under: line)
         try await requireInForce(line, thread.first.header)
         let open: DeviceRanges = try await client.survey.unapproved(of: line.owner).removing(
@@ -44,6 +46,7 @@ extension Business {
         let chosen: [V1.Device] =
             fitting.filter { covered.contains($0.id) }
             + fitting.filter { !covered.contains($0.id) }.prefix(room)
+        var approvals: [Plan.Candidate] = []
         for batch in chosen.batched(upTo: LedgerLimits.devicesPerTransaction) {
             var review: ProtoReviewDocument = .init()
             review.document = line.papers
@@ -51,20 +54,10 @@ extension Business {
             review.firstDay = line.firstDay.rawValue
             review.devices = DeviceRanges(batch.map(\.id)).messages
             review.seenBefore = batch.reduce(0) { max($0, $1.entry.rawValue + 1) }
-            try await submit(.reviewDocument(review))
+            approvals.append(.init(.reviewDocument(review)))
         }
-        _ = try await issueWaiting(of: covered.union(chosen.map(\.id)), ownedBy: line.owner)
-    }
-
-    /// The devices that papers name, and for a product line also the owner's unapproved ones.
-    package func devices(in thread: DocumentThread) async throws -> DeviceRanges? {
-        guard let named = thread.first.devices() else { return nil }
-        guard thread.describesProductLine(for: account) else { return named }
-        let others: DeviceRanges = try await client.survey.unapproved(
-            of: thread.first.header.author
-        ).removing(thread.declinedDevices)
-        let room: Int = Int(ProjectPresentation.deviceLimit - named.count)
-        return named.union(DeviceRanges(Array(others.devices.prefix(room))))
+        try await plan.add(asManyAsFit: approvals)
+        try await mint(DeviceRanges(covered.union(chosen.map(\.id))), ownedBy: line.owner)
     }
 
     private func approvedSoFar(under line: ProductLine) async throws -> Set<DeviceID> {

@@ -6,17 +6,20 @@ import Localization
 import Primitives
 import Wire
 
-/// Decisions on recalls. Each takes the step for every recall of the case that still lacks it, so
-/// an interrupted one can be repeated. The reason goes first, or the repetition would lose it.
-extension Business {
+/// The steps of a recall. Each is taken for every recall of the case that still lacks it.
+struct RecallSteps: Planner {
     /// More holders than this are summed up in a confirmation.
     static let holdersNamed: Int = 20
+
+    let business: Business
+    let plan: Plan
 
     func recallCase(_ input: inout RequestReader) async throws -> RecallCase {
         let number: LogIndex = try input.subject(.recall)
         guard let found = try await RecallCase.load(number, client) else {
             throw InvalidRequest([.recall: Phrase("There is no such recall.")])
         }
+        plan.result = .entry(found.number)
         return found
     }
 
@@ -30,8 +33,7 @@ extension Business {
     // MARK: Confirming
 
     /// Names whose certificates a confirmation freezes, and how many.
-    func consequences(ofConfirming recall: RecallCase) async throws -> Phrase {
-        try await requireConfirmable(recall)
+    private func consequences(ofConfirming recall: RecallCase) async throws -> Phrase {
         let holders: [V1.RecallHolder] = try await recall.holders(client)
         let named: ArraySlice<V1.RecallHolder> = holders.prefix(Self.holdersNamed)
         let accounts: [AccountID: V1.Account] = try await client.accounts(named.map(\.account))
@@ -64,8 +66,10 @@ extension Business {
                         "owed": try await debt(to: holders, of: recall.first.producer),
                     ])
         ]
-        sentences += try await warningAboutLaterEnergy(in: recall)
-        let reasons: V1.DocumentHeader = try await header(recall.first.document)
+        if recall.pending.status == .open {
+            sentences += try await warningAboutLaterEnergy(in: recall)
+        }
+        let reasons: V1.DocumentHeader = try await business.header(recall.first.document)
         if !([reasons.author] + reasons.readers).contains(account) {
             sentences.append(
                 Phrase(
@@ -89,30 +93,24 @@ extension Business {
 
     /// The pause of an open recall ends after seven days, and its list of D-RECs cannot grow.
     private func warningAboutLaterEnergy(in recall: RecallCase) async throws -> [Phrase] {
-        guard recall.pending.status == .open else { return [] }
         var readings: FalseReadings = recall.readings
-        let named: UInt64 = try await client.get(.recallPlan(readings)).ranges.kilowattHours
         readings.document = nil
-        let all: UInt64 = try await client.get(.recallPlan(readings)).ranges.kilowattHours
-        guard all > named else { return [] }
+        let later: UInt64 = try await client.get(.recallPlan(readings)).ranges
+            .subtracting(recall.recalls.flatMap(\.ranges).merged).kilowattHours
+        guard later > 0 else { return [] }
         return [
             Phrase(
                 """
                 {amount} kWh from these devices and days were issued after the opening, and are \
                 not in this recall. Open another one for them.
-                """, ["amount": all - named])
+                """, ["amount": later])
         ]
     }
 
     /// The second reviewer's own node computes the D-RECs again, instead of trusting the first.
-    private func requireConfirmable(_ recall: RecallCase) async throws {
-        guard !recall.unconfirmed.isEmpty else { throw refusal(of: recall) }
+    private func requireFollowingFromReadings(_ recall: RecallCase) async throws {
         let open: [V1.Recall] = recall.recalls.filter { $0.status == .open }
         guard !open.isEmpty else { return }
-        guard recall.first.opener != account else {
-            throw ClientFailure.refused(
-                Phrase("You opened this recall, so another reviewer must confirm it."))
-        }
         let computed: [DRECRange] = try await client.get(.recallPlan(recall.readings)).ranges
         let others: [DRECRange] = open.flatMap(\.ranges).merged.subtracting(computed)
         // Two recalls can share a pooled D-REC. The ledger skips it once the other has frozen it.
@@ -130,79 +128,82 @@ extension Business {
         }
     }
 
-    func confirmRecall(_ input: inout RequestReader) async throws -> Outcome {
+    func confirm(_ input: inout RequestReader) async throws -> Summary {
         let recall: RecallCase = try await recallCase(&input)
         let note: String = input.words(.note)
-        let isConfirmed: Bool = input.flag(.confirmed) ?? false
         try input.invalid.check()
-        guard isConfirmed else {
-            throw InvalidRequest([.confirmed: try await consequences(ofConfirming: recall)])
+        let isDone: Bool = !isFirstRound && recall.recalls.contains { $0.status.isInForce }
+        guard !recall.unconfirmed.isEmpty || isDone else { throw refusal(of: recall) }
+        if isFirstRound {
+            try await requireFollowingFromReadings(recall)
+            plan.consequences = try await consequences(ofConfirming: recall)
         }
-        try await requireConfirmable(recall)
-        let warnings: [Phrase] = try await warningAboutLaterEnergy(in: recall)
-        try await Signer.repeatable { try await explain(note, about: recall) }
-        for one in recall.unconfirmed {
-            repeat {
-                try await Signer.repeatable(if: one.entry != recall.unconfirmed.last?.entry) {
-                    try await submit(.recall(ProtoRecall(.confirm, of: one)))
-                }
-            } while try await !client.get(.recall(one.entry)).complete
+        try await explain(note, about: recall)
+        try await mark(recall.unconfirmed)
+        try await requireConfirmation(&input)
+        return Summary { _ in
+            let after: RecallCase = try await RecallCase.load(recall.number, client) ?? recall
+            let confirmed = Phrase(
+                """
+                The recall is confirmed, and its certificates are recalled. The producer owes \
+                {owed} kWh.
+                """, ["owed": after.owed])
+            return Phrase(sentences: try await [confirmed] + warningAboutLaterEnergy(in: after))
         }
-        let owed: UInt64 = try await recallCase(&input).owed
-        let confirmed = Phrase(
-            """
-            The recall is confirmed, and its certificates are recalled. The producer owes \
-            {owed} kWh.
-            """, ["owed": owed])
-        return Outcome(number: recall.number, message: Phrase(sentences: [confirmed] + warnings))
+    }
+
+    /// One step marks a limited number of lots, and holders can split theirs at any time. So the
+    /// plan is the last only if its steps would do for a lot per kWh.
+    private func mark(_ recalls: [V1.Recall]) async throws {
+        let steps: [Plan.Candidate] = recalls.map { .init(.recall(ProtoRecall(.confirm, of: $0))) }
+        try await plan.add(asManyAsFit: steps)
+        for (recall, step) in zip(recalls, steps) {
+            var covered: UInt64 = .init(LedgerLimits.lotsConsumedPerTransaction)
+            var isComplete: Bool = false
+            while covered < recall.ranges.kilowattHours, !isComplete, !plan.isFull {
+                try await plan.add(whereAccepted: [step]) { _, _ in isComplete = true }
+                covered += UInt64(LedgerLimits.lotsConsumedPerTransaction)
+            }
+            if isComplete { plan.isLast = false }
+        }
     }
 
     /// Replies in the recall's case, or in a new case if this account cannot write there.
     private func explain(_ note: String, _ files: [DocumentFile] = [], about recall: RecallCase)
         async throws
     {
-        guard !note.isEmpty else { return }
-        let first: V1.DocumentHeader = try await header(recall.first.document)
+        guard isFirstRound, !note.isEmpty else { return }
+        let first: V1.DocumentHeader = try await business.header(recall.first.document)
+        guard first.author != account, !first.readers.contains(account) else {
+            try await plan.add(replyDraft(["note": note], files, to: first.number))
+            return
+        }
         let number: String = recall.number.urlText
-        if let latest = try await client.first(.documents(author: account, kind: .case)),
-            latest.number > recall.number,
-            let sent = try await documents.open([latest]).first, sent.fields["note"] == note,
-            latest.thread == first.number || sent.fields["recall"] == number,
-            Set(sent.files.map(\.hash)) == Set(files.map { Digest.sha256($0.bytes) })
-        {
-            // An interrupted run has sent it.
-            return
-        }
-        guard first.author == account || first.readers.contains(account) else {
-            let subject = Phrase("Recall {number}", ["number": number])
-            _ = try await openCase(
-                ["subject": subject.localized, "note": note, "recall": number], files: files,
-                to: [.initiative, recall.first.opener, recall.first.producer])
-            return
-        }
-        try await submit(reply(["note": note], files, to: first.number))
+        let subject = Phrase("Recall {number}", ["number": number])
+        try plan.add(
+            DocumentDraft(
+                .case, ["subject": subject.localized, "note": note, "recall": number],
+                files: files.map(\.attached),
+                readers: [.initiative, recall.first.opener, recall.first.producer]))
     }
 
     /// A second reviewer's objection changes nothing on the ledger.
-    private func disagree(with recall: RecallCase, _ note: String) async throws -> Outcome {
+    private func disagree(with recall: RecallCase, _ note: String) async throws -> Summary {
         guard !note.isEmpty else { throw InvalidRequest([.note: Phrase("Say why you disagree.")]) }
         try await explain(note, about: recall)
-        return Outcome(
-            number: recall.number,
-            message: Phrase(
-                "Your objection is sent. The recall expires unless another confirms it."))
+        return Summary(
+            Phrase("Your objection is sent. The recall expires unless another confirms it."))
     }
 
     // MARK: Appeals
 
-    func appeal(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
+    func appeal(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Summary {
         let recall: RecallCase = try await recallCase(&input)
         let note: String = input.words(.note, isRequired: true)
         try input.invalid.check()
         let confirmed: [V1.Recall] = recall.recalls.filter { $0.status == .confirmed }
-        let sent: Outcome = .init(
-            number: recall.number,
-            message: Phrase(
+        let sent: Summary = .init(
+            Phrase(
                 "The appeal is sent. The recall lapses unless the initiative upholds it in 60 days."
             ))
         if recall.pending.status == .appealed, recall.pending.appellant == account { return sent }
@@ -218,17 +219,16 @@ extension Business {
             }
             actions.append(action)
         }
-        guard !actions.isEmpty else {
+        guard !actions.isEmpty || !isFirstRound else {
             throw ClientFailure.refused(Phrase("Only the producer or a holder can appeal."))
         }
-        try await Signer.repeatable { try await explain(note, files, about: recall) }
-        try await submit(inTurn: actions.map { .recall($0) })
+        try await explain(note, files, about: recall)
+        try await plan.add(asManyAsFit: actions.map { .init(.recall($0)) })
         return sent
     }
 
     /// Upholds or dismisses a recall.
-    func decideRecall(_ step: ProtoRecallStep, _ input: inout RequestReader) async throws -> Outcome
-    {
+    func decide(_ step: ProtoRecallStep, _ input: inout RequestReader) async throws -> Summary {
         let recall: RecallCase = try await recallCase(&input)
         let note: String = input.words(.note)
         try input.invalid.check()
@@ -237,17 +237,19 @@ extension Business {
         {
             return try await disagree(with: recall, note)
         }
-        let due: [V1.Recall] = recall.recalls.filter {
+        // A step that became a proposal has left its recall as it was.
+        var decided: Set<LogIndex?> = []
+        for case .recall(let action) in plan.earlierActions { decided.insert(action.recall) }
+        let due: [V1.Recall] = recall.recalls.filter { !decided.contains($0.entry) }.filter {
             step == .uphold
                 ? $0.status == .appealed
                 : $0.status == .open || $0.status.isContestable || $0.reviewerBanned == true
         }
-        guard !due.isEmpty else { throw refusal(of: recall) }
-        try await Signer.repeatable { try await explain(note, about: recall) }
-        try await submit(inTurn: due.map { .recall(ProtoRecall(step, of: $0)) })
-        return Outcome(
-            number: recall.number,
-            message: step == .uphold
+        guard !due.isEmpty || !isFirstRound else { throw refusal(of: recall) }
+        try await explain(note, about: recall)
+        try await plan.add(asManyAsFit: due.map { .init(.recall(ProtoRecall(step, of: $0))) })
+        return Summary(
+            step == .uphold
                 ? Phrase("The recall is final.") : Phrase("The recall is dismissed."))
     }
 }

@@ -55,9 +55,18 @@ extension RequestReader {
     }
 }
 
-/// Requests for certificates, and the steps at their registry.
 extension Business {
-    package func registrySteps() async throws -> [RegistryStep] {
+    package var registry: Registry { Registry(business: self) }
+}
+
+/// Reads the steps that await an account at a registry.
+package struct Registry: Sendable {
+    let business: Business
+
+    private var account: AccountID { business.account }
+    private var client: NodeClient { business.client }
+
+    package func steps() async throws -> [RegistryStep] {
         let tasks: [V1.RegistryTask] = try await client.registryTasks(of: account)
         guard tasks.contains(where: \.needsPayment) else { return tasks.map(RegistryStep.init) }
         let unpaid: [(sale: LogIndex, ranges: [DRECRange])]
@@ -83,11 +92,11 @@ extension Business {
     )] {
         var found: [(sale: LogIndex, ranges: [DRECRange])] = []
         let wanted: [DRECRange] = tasks.map(\.range).merged
-        let sales: [Deal] = try await self.sales.deals().filter { $0.seller == account }
+        let sales: [Deal] = try await business.sales.deals().filter { $0.seller == account }
         for deal in sales {
             var open: [DRECRange] = []
             if deal.stage == .delivered, deal.isUnsettled {
-                open = try await self.sales.ranges(of: deal)
+                open = try await business.sales.ranges(of: deal)
                 let waiting: [V1.RegistryTask] = tasks.filter {
                     !open.intersecting([$0.range]).isEmpty
                 }
@@ -116,74 +125,13 @@ extension Business {
             guard let sale = later.sale, sale.entry > entry,
                 tasks.contains(where: { $0.party == sale.buyer })
             else { continue }
-            found += try await self.sales.ranges(of: later)
+            found += try await business.sales.ranges(of: later)
         }
         return found.merged
     }
 
-    /// A step ends its task, so repeating it sends nothing twice.
-    func finishStep(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
-        input.require(.certificates)
-        let ranges: [DRECRange] = input.certificates() ?? []
-        let note: String = input.words(.note)
-        try input.invalid.check()
-        let steps: [RegistryStep] = try await registrySteps().filter {
-            !$0.task.step.isRegistrars && !ranges.intersecting([$0.task.range]).isEmpty
-        }
-        guard let task = steps.first?.task,
-            ranges.subtracting(steps.map(\.task.range).merged).isEmpty
-        else {
-            throw ClientFailure.refused(
-                Phrase("You have no step to report for some of these certificates."),
-                advice: "See drec registry due --owner \(account).")
-        }
-        guard
-            steps.allSatisfy({
-                $0.task.step == task.step && (task.step == .apply || $0.task.party == task.party)
-            })
-        else {
-            throw ClientFailure.refused(
-                Phrase("These certificates have different steps. Report each by itself."))
-        }
-        if let obstacle = steps.compactMap(\.obstacle).first {
-            throw ClientFailure.refused(obstacle)
-        }
-        guard !task.step.needsFile || !files.isEmpty else {
-            throw InvalidRequest([.files: Phrase("Choose the file that the registry gave you.")])
-        }
-        var action: AnyAction = try await upload(
-            .registry, ["note": note], files: files, to: readers(of: task))
-        if case .commitDocument(var document) = action {
-            document.step = task.step
-            document.certificates = ranges.map { ProtoRange($0) }
-            action = .commitDocument(document)
-        }
-        let news: Phrase =
-            switch task.step {
-            case .apply, .redeem: Phrase("The file is sent to the registrar, who records it next.")
-            case .transfer: Phrase("The transfer is reported. Its recipient confirms it next.")
-            default: Phrase("It is on the ledger.")
-            }
-        return Outcome(number: try await submit(action), message: news)
-    }
-
-    private func readers(of task: V1.RegistryTask) async throws -> [AccountID] {
-        let party: [AccountID] = [task.party].compactMap(\.self)
-        guard ![.transfer, .confirm].contains(task.step) else { return party }
-        let registrars: [AccountID] =
-            try await client.all(.programmes).first { $0.number == task.programme }?.registrars
-            ?? []
-        guard !registrars.isEmpty else {
-            throw ClientFailure.refused(
-                Phrase("The programme has no registrar yet. Ask the initiative to name one."))
-        }
-        // Any one registrar can record the step. The statement is also the redeemer's.
-        return Array(
-            ((task.step == .redeem ? party : []) + registrars).prefix(LedgerLimits.documentReaders))
-    }
-
     /// The ZIP file for an application that awaits this account.
-    package func registryFiles(of id: String, _ text: (RequestField) -> String?) async throws
+    package func files(of id: String, _ text: (RequestField) -> String?) async throws
         -> [UInt8]
     {
         guard let range = DRECRange(id), range.eacs != nil,
@@ -194,34 +142,7 @@ extension Business {
         var export: RegistryExport = .init(range, client)
         export.facility = text(.facility)
         export.tradeAccount = text(.tradeAccount)
-        export.key = signer.keys[0]
+        export.key = business.signer.keys[0]
         return try await export.archive()
-    }
-
-    func requestCertificates(_ input: inout RequestReader) async throws -> Outcome {
-        let number: UInt64 = try await programme(&input).number
-        input.require(.certificates)
-        let named: [DRECRange] = input.certificates() ?? []
-        try input.invalid.check()
-        let trading: Trading = .init(account, client)
-        let ranges: [DRECRange] = try await trading.dueRequests(among: named, programme: number)
-            .map(\.range).merged.intersecting(named)
-        guard !ranges.isEmpty else {
-            throw ClientFailure.refused(
-                Phrase("Name MWh of yours that are not requested yet, and whose month is over."))
-        }
-        var news: [Phrase] = [
-            Phrase(
-                "{certificates} requested. The facility’s owner applies at the registry next.",
-                ["certificates": PhraseValue.list(ranges.map { .text($0.shortName) })])
-        ]
-        if let warning = try await trading.mixingWarning(about: ranges) { news.append(warning) }
-        var entry: LogIndex = .init(0)
-        for range in ranges {
-            entry = try await Signer.repeatable(if: range != ranges.last) {
-                try await submit(trading.action(for: RegistryRequest(range, programme: number)))
-            }
-        }
-        return Outcome(number: entry, message: Phrase(sentences: news))
     }
 }

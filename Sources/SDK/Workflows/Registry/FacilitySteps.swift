@@ -1,8 +1,8 @@
 package import Client
 import Foundation
 import Ledger
-package import LedgerSchema
-package import Localization
+import LedgerSchema
+import Localization
 import Primitives
 import SwiftProtobuf
 package import Wire
@@ -31,26 +31,8 @@ extension NodeClient {
     }
 }
 
-/// An owner's declaration, and its facilities.
 extension Business {
-    func declare(_ input: inout RequestReader) async throws -> Outcome {
-        let action: ProtoDeclare = input.declaration()
-        if action == ProtoDeclare(), input.invalid.problems.isEmpty {
-            input.require(.ownAttributes)
-        }
-        try input.invalid.check()
-        guard try await isNew(action) else {
-            return Outcome(number: LogIndex(0), message: Phrase("Nothing has changed."))
-        }
-        return Outcome(
-            number: try await submit(.declare(action)), message: Phrase("It is on the ledger."))
-    }
-
-    func declareIfNew(_ action: ProtoDeclare) async throws {
-        guard action != ProtoDeclare(), try await isNew(action) else { return }
-        try await Signer.repeatable { try await submit(.declare(action)) }
-    }
-
+    /// Adds an owner's declaration, unless the ledger has its answers.
     func declareIfNew(_ action: ProtoDeclare, in plan: Plan) async throws {
         if action != ProtoDeclare(), try await isNew(action) { plan.add(.declare(action)) }
     }
@@ -62,6 +44,27 @@ extension Business {
             || ![.unspecified, old.notTraded].contains(action.notTraded)
             || ![.unspecified, old.creditAddsUp].contains(action.creditAddsUp)
             || !["", code].contains(action.tradeAccount)
+    }
+}
+
+/// An owner's declaration, its facilities, and its steps at their registry.
+package struct FacilitySteps: Planner {
+    package let business: Business
+    package let plan: Plan
+
+    package init(business: Business, plan: Plan) {
+        self.business = business
+        self.plan = plan
+    }
+
+    func declare(_ input: inout RequestReader) async throws -> Summary {
+        let action: ProtoDeclare = input.declaration()
+        if action == ProtoDeclare(), input.invalid.problems.isEmpty {
+            input.require(.ownAttributes)
+        }
+        try input.invalid.check()
+        try await business.declareIfNew(action, in: plan)
+        return .recorded
     }
 
     func programme(_ input: inout RequestReader) async throws -> V1.Programme {
@@ -77,19 +80,12 @@ extension Business {
         return found
     }
 
-    func openFacility(_ input: inout RequestReader) async throws -> Outcome {
-        let opened: (pool: V1.Project, message: Phrase) = try await openFacility(
-            .init(), input.text)
-        return Outcome(number: opened.pool.entry, message: opened.message)
-    }
-
-    /// Repeating it does only what is missing, so it also adds devices to a facility.
+    /// Plans only what is missing, so it also adds devices to a facility. Its result is the entry
+    /// that opened the pool.
     ///
     /// - Parameter start: has the fields that only the command offers.
-    package func openFacility(
-        _ start: ProtoOpenProject, _ text: @escaping (RequestField) -> String?
-    ) async throws
-        -> (pool: V1.Project, message: Phrase)
+    package func open(_ start: ProtoOpenProject = .init(), _ text: @escaping RequestText)
+        async throws -> Summary
     {
         var input: RequestReader = .init(text)
         var action: ProtoOpenProject = start
@@ -108,19 +104,32 @@ extension Business {
         let declaration: ProtoDeclare = input.declaration()
         if !programme.attested { try await requireAnswers(declaration, &input) }
         try input.invalid.check()
-        try await declareIfNew(declaration)
-        let pool: V1.Project = try await pool(
+        if isFirstRound { try await business.declareIfNew(declaration, in: plan) }
+        let known: V1.Project? = try await pool(
             for: action, isAttested: action.attested || programme.attested)
-        var news: [Phrase] = [
-            Phrase(
-                "The facility {name} has the pool {pool}.",
-                ["name": PhraseValue.user(action.facility), "pool": "\(pool.id)"])
-        ]
+        plan.result = known.map { .entry($0.entry) } ?? .step(plan.add(.openProject(action)))
         // The ledger takes no tie from second 0.
-        if let devices {
-            news.append(try await tie(devices, to: pool.id, from: from ?? Timestamp(1)))
+        if let devices { try await tie(devices, to: known?.id, from: from ?? Timestamp(1)) }
+        return Summary { [name = action.facility] receipts in
+            let pool: PoolID? =
+                known?.id ?? receipts.last?.events.first(V1.ProjectCreated.self)?.project
+            return Self.news(of: name, pool?.description ?? "", feeding: devices)
         }
-        return (pool, Phrase(sentences: news))
+    }
+
+    private static func news(of name: String, _ pool: String, feeding devices: DeviceRanges?)
+        -> Phrase
+    {
+        let opened = Phrase(
+            "The facility {name} has the pool {pool}.",
+            ["name": PhraseValue.user(name), "pool": pool])
+        guard let devices else { return opened }
+        let tied = Phrase(
+            "{count} device feeds {pool}.", plural: "{count} devices feed {pool}.",
+            count: devices.count, ["pool": pool])
+        return Phrase(sentences: [
+            opened, tied, Phrase("Certificates that are already issued stay in their pool."),
+        ])
     }
 
     private func country(
@@ -129,12 +138,14 @@ extension Business {
         var country: CountryCode? = input.optional(.country, Phrase("Choose a country.")) {
             Country.named($0)?.code
         }
-        if let first = devices?.runs.first.map({ DeviceID($0.lowerBound) }) {
-            let device: V1.Device? = try await client.find(.device(first))
+        // The last device ends a range of millions before any of them is listed.
+        let ends: [UInt64?] = [devices?.runs.first?.lowerBound, devices?.runs.last?.upperBound]
+        for id in ends.compactMap(\.self).map({ DeviceID($0) }) {
+            let device: V1.Device? = try await client.find(.device(id))
             if device?.owner != account {
                 throw InvalidRequest([
                     .devices: Phrase(
-                        "These devices are not yours: {devices}.", ["devices": "\(first)"])
+                        "These devices are not yours: {devices}.", ["devices": "\(id)"])
                 ])
             }
             // Checked before anything is signed, since a facility's code keeps its country for
@@ -145,7 +156,7 @@ extension Business {
                 throw InvalidRequest([
                     .devices: Phrase(
                         "{device} is in {country}. Each country needs a facility of its own.",
-                        ["device": "\(first)", "country": own.phraseValue])
+                        ["device": "\(id)", "country": own.phraseValue])
                 ])
             }
             if country == nil, programme.country == nil { country = device?.country }
@@ -167,7 +178,11 @@ extension Business {
         }
     }
 
-    private func pool(for action: ProtoOpenProject, isAttested: Bool) async throws -> V1.Project {
+    private func pool(for action: ProtoOpenProject, isAttested: Bool) async throws -> V1.Project? {
+        let created: [V1.ProjectCreated] = plan.earlier.flatMap {
+            $0.events.all(V1.ProjectCreated.self)
+        }
+        if let own = created.first { return try await client.get(.project(own.project)) }
         // A successor reopens a facility that others have had, so an earlier own pool is not it.
         let owner: AccountID? = action.successor == 0 ? account : nil
         let known: V1.Project? = try await client.all(
@@ -177,37 +192,22 @@ extension Business {
                 && ["", "\($0.country)"].contains(action.country)
                 && ["", $0.region].contains(action.region)
         }
-        if let known, known.owner == account { return known }
-        guard
-            let created = try await signer.submit(.openProject(action), channel: channel).events
-                .first(V1.ProjectCreated.self)
-        else {
-            throw ClientFailure.failed(Phrase("The node's response is incomplete."))
-        }
-        return try await client.get(.project(created.project))
+        return known?.owner == account ? known : nil
     }
 
-    private func tie(_ devices: DeviceRanges, to pool: PoolID, from: Timestamp) async throws
-        -> Phrase
-    {
-        var refused: [DeviceID] = []
-        var firstReason: FailureReason?
-        try await signer.forManyTransactions().assign(
-            [(pool, Array(devices.devices))], from: from, channel: channel
-        ) { device, result in
-            guard case .refused(let reason) = result else { return }
-            refused.append(device)
-            if firstReason == nil { firstReason = reason }
+    /// - Parameter pool: nil if this round opens it, so that the devices follow in the next.
+    private func tie(_ devices: DeviceRanges, to pool: PoolID?, from: Timestamp) async throws {
+        guard let pool else {
+            _ = try await plan.tried()
+            plan.isLast = false
+            return try await aboutDevices { try await plan.tryAssigning(devices, from: from) }
         }
-        let done = Phrase(
-            "{count} device feeds {pool}.", plural: "{count} devices feed {pool}.",
-            count: devices.count - UInt64(refused.count), ["pool": "\(pool)"])
-        guard let firstReason else {
-            return Phrase(sentences: [
-                done, Phrase("Certificates that are already issued stay in their pool."),
-            ])
-        }
-        let rest = Phrase("Refused: {devices}.", ["devices": DeviceRanges(refused).text])
-        throw InvalidRequest([.devices: Phrase(sentences: [done, rest, firstReason.phrase])])
+        try await aboutDevices { try await plan.assign(devices, to: pool, from: from) }
+    }
+
+    private func aboutDevices(_ work: () async throws -> Void) async throws {
+        var invalid: InvalidRequest = .init()
+        _ = try await invalid.attempt(.devices, work)
+        try invalid.check()
     }
 }
