@@ -137,6 +137,23 @@ extension NodeSuites {
             }
         }
 
+        @Test("Attempts at one round share their charge, and the next round has its own")
+        func attempts() async throws {
+            try await serving { sample, port in
+                // The ledger refuses a page with readers.
+                let page = SampleNetwork.commit(.page, to: [1])
+                let step = SampleStep(page, as: 1, by: ["initiative"])
+                for (count, round, status) in [
+                    (101, 0, 422), (101, 0, 422), (100, 1, 429), (99, 1, 422),
+                ] {
+                    let bytes = try sample.signed(
+                        Array(repeating: step, count: count),
+                        round: SampleNetwork.round(UInt32(round)))
+                    #expect(try await port.post(bytes).status == status)
+                }
+            }
+        }
+
         @Test("An operation lists its rounds, but neither it nor the history lists empty ones")
         func rounds() async throws {
             try await serving { sample, port in

@@ -17,6 +17,7 @@ struct Admission: Sendable {
     let store: ChainStore
     /// Milliseconds since 1970.
     let time: @Sendable () -> UInt64
+    let rounds: RoundCharges = RoundCharges()
 
     /// A small transaction takes more room in tables and queues than its bytes.
     static func weight(of transaction: Transaction) -> Int {
@@ -42,8 +43,9 @@ struct Admission: Sendable {
         for (author, bodies) in byAuthor {
             // Anybody can name any author, so the share is the sender's for that author.
             let client: AccountID = isForwarded ? Self.unknownSender : AccountID(author)
-            try shares.spend(
-                bodies.count, of: .documents, for: .account(sender), client: client, at: now)
+            try rounds.charge(bodies.count, of: transaction, author: AccountID(author), at: now) {
+                try shares.spend($0, of: .documents, for: .account(sender), client: client, at: now)
+            }
         }
         try shares.spend(
             Self.weight(of: transaction), of: .transactions, for: .account(sender), at: now)
