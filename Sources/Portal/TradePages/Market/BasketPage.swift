@@ -188,9 +188,10 @@ struct BasketPage: VisitorPage {
 
     /// An item leaves the basket only when its request is final.
     private func send(_ item: BasketItem, _ values: FormValues) async throws -> LogIndex {
-        let details: PurchaseSteps.Details = .init(
+        let details: PurchaseSteps.Details = (
             billing: values.exact("billing"), note: values.exact("note"),
-            order: values["orderNumber"])
+            order: values["orderNumber"]
+        )
         let request: OperationRequest = .init("basket", key: item.id, roles: .trading)
         let finished: FinishedOperation<Plan.Step> = try await signer.run(request, channel: .web) {
             try await PurchaseSteps(business: business, plan: $0).add(item.purchase, details)

@@ -8,17 +8,7 @@ import Wire
 /// Plans a buyer's requests. A request for future energy comes with its reservation.
 package struct PurchaseSteps: Planner {
     /// The buyer's own words in a request.
-    package struct Details: Sendable {
-        let billing: String
-        let note: String
-        let order: String
-
-        package init(billing: String, note: String, order: String) {
-            self.billing = billing
-            self.note = note
-            self.order = order
-        }
-    }
+    package typealias Details = (billing: String, note: String, order: String)
 
     package let business: Business
     package let plan: Plan
@@ -31,9 +21,10 @@ package struct PurchaseSteps: Planner {
     private var sales: Sales { business.sales }
 
     func request(_ input: inout RequestReader) async throws -> Summary {
-        let details: Details = .init(
+        let details: Details = (
             billing: input.words(.billing, isRequired: true), note: input.words(.note),
-            order: input.words(.orderNumber, limit: Sales.numberLength))
+            order: input.words(.orderNumber, limit: Sales.numberLength)
+        )
         let declaration: ProtoDeclare = input.declaration()
         var purchases: [Purchase] = [try await sales.purchase(&input)]
         if purchases[0].period == nil {

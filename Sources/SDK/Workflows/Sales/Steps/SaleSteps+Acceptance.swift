@@ -98,27 +98,35 @@ extension SaleSteps {
         }
         plan.result = .entry(deal.thread.number)
         // No deposit is asked for devices that the ledger would refuse.
-        if waits { try await tryOut(answers(in: state, declining: false)) }
+        if waits { _ = try await plan.tried(with: answers(in: state, declining: false)) }
         guard !waits, state.open.count > 0 else {
             return Summary(Phrase("The terms are accepted."))
         }
-        return commitDevices(in: state)
+        return try await answer(state, declining: false)
     }
 
-    func commitDevices(in state: ForwardState) -> Summary {
-        addAsFarAsTheyFit(answers(in: state, declining: false))
-        return Summary(Phrase("The devices’ energy now goes to the buyer."))
+    /// Commits or declines the open devices, each in its owner's name.
+    func answer(_ state: ForwardState?, declining: Bool) async throws -> Summary {
+        if let state, !declining || state.reservation.end > now {
+            try await plan.add(asManyAsFit: answers(in: state, declining: declining))
+        }
+        return Summary(
+            declining
+                ? Phrase("The request is declined.")
+                : Phrase("The devices’ energy now goes to the buyer."))
     }
 
-    /// Each owner's answers for its open devices.
-    func answers(in state: ForwardState, declining: Bool) -> [ActionOfAccount] {
-        state.openByOwner.sorted { $0.key < $1.key }.flatMap { owner, devices in
-            Array(devices.devices).batched(upTo: LedgerLimits.devicesPerTransaction).map { batch in
+    private func answers(in state: ForwardState, declining: Bool) -> [Plan.Candidate] {
+        let answered: DeviceRanges = ReservationAnswers.devices(answeredIn: plan.earlier)
+        return state.openByOwner.sorted { $0.key < $1.key }.flatMap { owner, devices in
+            Array(devices.removing(answered).devices).batched(
+                upTo: LedgerLimits.devicesPerTransaction
+            ).map { batch in
                 var answer: ProtoAnswerReservation = .init()
                 answer.reservation = state.reservation.entry.rawValue
                 answer.devices = DeviceRanges(batch).messages
                 answer.declined = declining
-                return (.answerReservation(answer), owner)
+                return Plan.Candidate(.answerReservation(answer), by: signer(for: owner))
             }
         }
     }

@@ -7,9 +7,6 @@ import Wire
 
 /// An aggregator's steps for its clients, which accompany its own.
 extension SaleSteps {
-    /// An action, and the account in whose name this key signs it.
-    typealias ActionOfAccount = (action: AnyAction, account: AccountID)
-
     private static let settlements: [Procedure: ProtoSaleStep] = [
         .paid: .paid, .deliver: .deliver, .cancel: .cancel,
     ]
@@ -18,8 +15,8 @@ extension SaleSteps {
 
     /// Plans a step that can change the books, with the clients' statements and returns.
     func change(_ procedure: Procedure, _ input: inout RequestReader) async throws -> Summary {
-        guard plan.earlier.isEmpty else { return try await finish(procedure, &input) }
-        var summary: Summary
+        guard isFirstRound else { return try await finish(procedure, &input) }
+        let summary: Summary
         let deal: Deal?
         if let step = Self.settlements[procedure] {
             deal = try await sales.readableDeal(input.subject(.sale))
@@ -40,8 +37,7 @@ extension SaleSteps {
         else { return summary }
         // The statements that follow must not become the result.
         plan.result = plan.result
-        if let obstacle = try await updateClients(of: deal) { summary = summary.warning(obstacle) }
-        return summary
+        return try await summary.warning(updateClients(of: deal))
     }
 
     /// A later round, with the clients' steps that did not fit into the earlier ones.
@@ -54,23 +50,20 @@ extension SaleSteps {
             isAboutSale && deal.stage != .declined
                 ? deal.sale?.entry ?? deal.thread.number : plan.earlier[0].index)
         if isAboutSale, let state = try await forwardState(of: deal) {
-            return procedure == .accept ? commitDevices(in: state) : decline(state)
+            return try await answer(state, declining: procedure == .cancel)
         }
-        let summary: Summary = .init(Phrase("It is on the ledger."))
-        return try await updateClients(of: deal).map(summary.warning) ?? summary
+        return try await Summary.recorded.warning(updateClients(of: deal))
     }
 
     func share(_ input: inout RequestReader) async throws -> Summary {
         let deal: Deal = try await deal(&input, as: \.seller)
         plan.result = .entry(deal.thread.number)
-        let summary: Summary = .init(Phrase("Your clients are up to date."))
-        guard deal.mayHaveClients, let obstacle = try await updateClients(of: deal) else {
-            return summary
+        if deal.mayHaveClients, let obstacle = try await updateClients(of: deal) {
+            guard !plan.steps.isEmpty else { throw ClientFailure.refused(obstacle) }
+            // The other clients are served first, and the next round reports the obstacle.
+            plan.isLast = false
         }
-        guard !plan.steps.isEmpty else { throw ClientFailure.refused(obstacle) }
-        // The other clients are served first, and the next round reports the obstacle.
-        plan.isLast = false
-        return summary
+        return Summary(Phrase("Your clients are up to date."))
     }
 
     /// Adds the returns and the statements that are due once the planned steps have applied.
@@ -84,7 +77,7 @@ extension SaleSteps {
         let obstacle: Phrase? = try await addReturns(
             of: sales.unreturned(of: next, isInEscrow: deal.sale?.status.isOpen == true))
         for statement in try await sales.unsentStatements(of: next) {
-            guard plan.hasRoom(for: .commitDocument(.init())) else {
+            guard !plan.isFull, plan.hasRoom(for: .commitDocument(.init())) else {
                 plan.isLast = false
                 break
             }
@@ -103,78 +96,44 @@ extension SaleSteps {
 
     /// A return that is impossible must not keep the seller from cancelling or refunding.
     private func addReturns(of parts: [AccountID: [DRECRange]]) async throws -> Phrase? {
-        guard !parts.isEmpty else { return nil }
-        let producers: [V1.Account] = try await client.accounts(parts.keys).values.sorted {
-            $0.id < $1.id
+        let returns: [(producer: AccountID, action: AnyAction)] = parts.sorted { $0.key < $1.key }
+            .flatMap { producer, part in transfers(of: part, to: producer).map { (producer, $0) } }
+        var refusal: (producer: AccountID, reason: FailureReason)?
+        try await plan.add(whereAccepted: returns.map { Plan.Candidate($0.action) }) {
+            refusal = (returns[$0].producer, $1)
         }
-        let returns: [ActionOfAccount] = producers.filter { $0.status == .active }.flatMap {
-            transfers(of: parts[$0.id] ?? [], from: account, to: $0.id)
-        }
-        do {
-            try await tryOut(returns)
-        } catch ClientFailure.refused(let reason) {
-            return reason.phrase
-        }
-        addAsFarAsTheyFit(returns)
-        return producers.first { $0.status != .active }.map {
-            Phrase(
-                "{name} is suspended. Return its certificates once it is reinstated.",
-                ["name": PhraseValue.user($0.name)])
-        }
+        guard let refusal else { return nil }
+        let producer: V1.Account = try await client.get(.account(refusal.producer))
+        guard producer.status != .active else { return refusal.reason.phrase }
+        return Phrase(
+            "{name} is suspended. Return its certificates once it is reinstated.",
+            ["name": PhraseValue.user(producer.name)])
     }
 
     /// Takes over the D-RECs that clients still hold, on their way into the escrow.
     func gather(_ ranges: [DRECRange]) async throws {
-        guard !ranges.isEmpty else { return }
         let held: [AccountID: [(part: DRECRange, lot: V1.HeldLot)]] = Dictionary(
             grouping: try await client.lots(in: ranges), by: \.lot.owner)
         for (holder, lots) in held.sorted(by: { $0.key < $1.key }) where holder != account {
-            for transfer in transfers(of: lots.map(\.part), from: holder, to: account) {
-                add(transfer, to: plan)
+            for transfer in transfers(of: lots.map(\.part), to: account) {
+                plan.add(transfer, by: signer(for: holder))
             }
         }
     }
 
-    private func transfers(of ranges: [DRECRange], from holder: AccountID, to recipient: AccountID)
-        -> [ActionOfAccount]
-    {
+    private func transfers(of ranges: [DRECRange], to recipient: AccountID) -> [AnyAction] {
         ranges.sorted().batched(upTo: LedgerLimits.rangesPerAction).map { batch in
             var trade: ProtoTrade = .init()
             trade.to = recipient.rawValue
             trade.ranges = batch.merged.map { ProtoRange($0) }
-            return (.trade(trade), holder)
+            return .trade(trade)
         }
     }
 
-    func addAsFarAsTheyFit(_ steps: [ActionOfAccount]) {
-        if !fill(plan, with: steps) { plan.isLast = false }
-    }
-
-    /// - Throws: the refusal that these steps would get after the planned actions.
-    func tryOut(_ steps: [ActionOfAccount]) async throws {
-        guard !steps.isEmpty else { return }
-        _ = try await business.signer.preview { trial in
-            for step in plan.steps where step.document == nil {
-                trial.add(step.action, by: step.signer)
-            }
-            return fill(trial, with: steps)
-        }
-    }
-
-    /// - Returns: whether all have fitted.
-    private func fill(_ plan: Plan, with steps: [ActionOfAccount]) -> Bool {
-        for step in steps {
-            guard plan.hasRoom(for: step.action) else { return false }
-            add(step, to: plan)
-        }
-        return true
-    }
-
-    private func add(_ step: ActionOfAccount, to plan: Plan) {
+    func signer(for owner: AccountID) -> Signer {
         let own: Signer = business.signer
-        let delegate: Signer = .init(
-            client: client, account: step.account, keys: own.keys, path: own.path)
-        plan.add(step.action, by: step.account == account ? own : delegate)
+        guard owner != account else { return own }
+        return Signer(client: client, account: owner, keys: own.keys, path: own.path)
     }
 }
 
@@ -184,7 +143,8 @@ extension Deal {
 }
 
 extension Summary {
-    fileprivate func warning(_ obstacle: Phrase) -> Summary {
+    fileprivate func warning(_ obstacle: Phrase?) -> Summary {
+        guard let obstacle else { return self }
         let warning = Phrase(
             "Your clients’ statements are not up to date: {reason}", ["reason": obstacle])
         return Summary { Phrase(sentences: [try await phrase($0), warning]) }

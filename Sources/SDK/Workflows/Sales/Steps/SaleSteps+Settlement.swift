@@ -63,14 +63,7 @@ extension SaleSteps {
         if !note.isEmpty, thread == nil { input.require(.thread) }
         try input.invalid.check()
         guard !note.isEmpty, let thread else { return nil }
-        let first: V1.DocumentHeader = try await business.header(business.header(thread).thread)
-        let parties: [AccountID] = [first.author] + first.readers
-        guard parties.contains(account) else { throw UnreadableDocument(.forbidden) }
-        var fields: [String: String] = ["note": note]
-        fields["type"] = first.kind == .request ? MessageType.note.rawValue : nil
-        return DocumentDraft(
-            first.kind == .request ? .message : first.kind, fields, readers: parties,
-            thread: first.number)
+        return try await replyDraft(["note": note], to: thread)
     }
 
     /// Sets the consequences, and returns the message for afterwards.
@@ -131,7 +124,7 @@ extension SaleSteps {
         }
         guard account == deal.buyer else {
             plan.result = .step(try await add(.declined, about: deal.request, in: deal, &input))
-            return decline(state)
+            return try await answer(state, declining: true)
         }
         if let reservation = state?.reservation, reservation.end > max(now, reservation.start) {
             plan.add(
@@ -139,15 +132,6 @@ extension SaleSteps {
         }
         if input.text(.note) != nil { try await add(.note, in: deal, &input) }
         return DocumentSteps(business: business, plan: plan).withdraw(deal.request.header)
-    }
-
-    /// The ledger keeps no record of declined devices, so only the earlier rounds show the rest.
-    func decline(_ state: ForwardState?) -> Summary {
-        if let state, state.reservation.end > now {
-            let answered: Int = max(0, plan.earlier.count - 1)
-            addAsFarAsTheyFit(Array(answers(in: state, declining: true).dropFirst(answered)))
-        }
-        return Summary(Phrase("The request is declined."))
     }
 
     func release(_ input: inout RequestReader) async throws -> Summary {

@@ -56,7 +56,7 @@ struct SaleSteps: Planner {
         message.sawClosed = deal.sale?.closed != nil
         return try plan.add(
             DocumentDraft(
-                .message, message.fields, files: type.takesFiles ? files.map(\.attached) : [],
+                .message, message.fields, files: files.map(\.attached),
                 readers: [deal.buyer, deal.seller], thread: deal.thread.number))
     }
 
@@ -157,10 +157,6 @@ struct SaleSteps: Planner {
         plan.add(ReservationChange(of: entry, adding: fitting).action)
         return Summary(Phrase("The seller is asked for {devices} too.", ["devices": fitting.text]))
     }
-}
-
-extension MessageType {
-    fileprivate var takesFiles: Bool { [.note, .invoice, .deposit, .credit].contains(self) }
 }
 
 extension RequestReader {
