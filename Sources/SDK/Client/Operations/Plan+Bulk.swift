@@ -33,9 +33,6 @@ extension Plan {
     /// The actions of this operation's earlier rounds, in order.
     package var earlierActions: [V1.Action] { earlier.compactMap(\.action) }
 
-    /// The step that will be added next.
-    package var nextStep: Step { Step(position: steps.count) }
-
     /// Adds the first steps. If some do not fit, the plan is full, and not the last.
     ///
     /// - Returns: how many were added.

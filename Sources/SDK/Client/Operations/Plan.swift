@@ -50,6 +50,7 @@ package final class Plan: Sendable {
         var isPreview: Bool = false
         var refusals: Int = 0
         var isFull: Bool = false
+        var recordsEnd: Bool = true
     }
 
     /// The steps of this operation's earlier rounds, in order.
@@ -91,6 +92,15 @@ package final class Plan: Sendable {
         get { state.withLock { $0.isLast } }
         set { state.withLock { $0.isLast = newValue } }
     }
+
+    /// Has the procedure asked again after these steps, for work that colleagues may have added
+    /// meanwhile and that no condition can name. Usually it finds none, so the end takes no entry,
+    /// and a repetition asks it once more.
+    package func checkAgainAfterwards() {
+        state.withLock { ($0.isLast, $0.recordsEnd) = (false, false) }
+    }
+
+    var recordsEnd: Bool { state.withLock { $0.recordsEnd } }
 
     /// Whether it is only shown, and will not be signed.
     package internal(set) var isPreview: Bool {

@@ -220,7 +220,8 @@ struct Runner<Value> {
         var note: RoundNote = self.note
         note.result = plan.result
         guard !plan.steps.isEmpty else {
-            guard !plan.earlier.isEmpty || sharedRound == position.round else { return [] }
+            let isOpen: Bool = !plan.earlier.isEmpty && plan.recordsEnd
+            guard isOpen || sharedRound == position.round else { return [] }
             return try await endRound(at: position, note: note, isLast: true) ? [] : nil
         }
         try await uploads.upload(plan.steps)

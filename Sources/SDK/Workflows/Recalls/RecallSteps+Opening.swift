@@ -55,7 +55,9 @@ extension RecallSteps {
                     .case, Self.caseFields(about: readings, note: note),
                     files: files.map(\.attached), readers: readers.compactMap(\.self)))
         }
-        plan.result = begun.map { .entry($0.number) } ?? .step(plan.nextStep)
+        plan.result = begun.map { .entry($0.number) }
+        // More of these readings may be issued just before the case is.
+        plan.checkAgainAfterwards()
         try await plan.add(
             asManyAsFit: missing.batched(upTo: LedgerLimits.rangesPerAction).map {
                 .init(

@@ -132,7 +132,7 @@ struct RecallSteps: Planner {
         let recall: RecallCase = try await recallCase(&input)
         let note: String = input.words(.note)
         try input.invalid.check()
-        let isDone: Bool = !isFirstRound && recall.recalls.contains { $0.status.isInForce }
+        let isDone: Bool = !isFirstRound && recall.recalls.allSatisfy(\.complete)
         guard !recall.unconfirmed.isEmpty || isDone else { throw refusal(of: recall) }
         if isFirstRound {
             try await requireFollowingFromReadings(recall)
@@ -152,10 +152,10 @@ struct RecallSteps: Planner {
         }
     }
 
-    /// One step marks a limited number of lots, and holders can split theirs at any time. So the
-    /// plan is the last only if its steps would do for a lot per kWh.
+    /// One step marks a limited number of lots, and holders can split theirs at any time.
     private func mark(_ recalls: [V1.Recall]) async throws {
         let steps: [Plan.Candidate] = recalls.map { .init(.recall(ProtoRecall(.confirm, of: $0))) }
+        plan.checkAgainAfterwards()
         try await plan.add(asManyAsFit: steps)
         for (recall, step) in zip(recalls, steps) {
             var covered: UInt64 = .init(LedgerLimits.lotsConsumedPerTransaction)
@@ -164,7 +164,6 @@ struct RecallSteps: Planner {
                 try await plan.add(whereAccepted: [step]) { _, _ in isComplete = true }
                 covered += UInt64(LedgerLimits.lotsConsumedPerTransaction)
             }
-            if isComplete { plan.isLast = false }
         }
     }
 

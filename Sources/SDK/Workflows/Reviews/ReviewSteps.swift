@@ -64,6 +64,8 @@ package struct ReviewSteps: Planner {
             try await requireConfirmation(
                 &input, because: Phrase("The owner has revised these papers."))
         }
+        // Readings that arrive just before the approval wait too.
+        plan.checkAgainAfterwards()
         let issue: Summary = try await issueWaiting(of: devices, ownedBy: header.author)
         return Summary { receipts in
             let decline: Phrase? = declined.map {
@@ -248,12 +250,10 @@ package struct ReviewSteps: Planner {
     private func issueWaiting(of devices: [V1.Device], ownedBy owner: AccountID) async throws
         -> Summary
     {
-        // Released readings do not count as waiting on their device.
-        guard !isFirstRound || devices.contains(where: { $0.wattHours > 0 }) else {
-            return Summary(Phrase(sentences: []))
-        }
         let all: DeviceRanges = decidedDevices.union(DeviceRanges(devices.map(\.id)))
-        let failure: FailureReason? = try await mint(all, ownedBy: owner)
+        // Released readings do not count as waiting on their device.
+        let hasReadings: Bool = !isFirstRound || devices.contains { $0.wattHours > 0 }
+        let failure: FailureReason? = hasReadings ? try await mint(all, ownedBy: owner) : nil
         return Summary { receipts in
             let issued: UInt64 = receipts.flatMap { $0.events.all(V1.EnergyPlaced.self) }
                 .flatMap(\.issues).reduce(0) { $0 + $1.wattHours }
