@@ -92,6 +92,6 @@ extension Signer {
     static func refusal(_ error: any Error) -> FailureReason? {
         if let doubt = error as? Unconfirmed { return unconfirmed(doubt.phrase) }
         if case ClientFailure.refused(let reason) = error { return reason }
-        return nil
+        return (error as? AlreadyProposed)?.reason
     }
 }

@@ -28,8 +28,10 @@ struct AttestationsPage: VisitorPage {
     /// Issues all of the account's readings that have their attestations.
     func issueAll() async throws -> PortalAnswer {
         var tally = BulkTally()
-        let entries = try await client.evidenceToIssue(of: visitor.account).attested
-        try await signer.issue(entries, channel: .web) { tally.add($0, $1) }
+        try await signer.run(set: OperationRequest("attestation-issue")) { set in
+            let entries = try await client.evidenceToIssue(of: visitor.account).attested
+            try await set.issue(entries, channel: .web) { tally.add($0, $1) }
+        }
         return try await list(FormValues(), notice: tally.issued)
     }
 

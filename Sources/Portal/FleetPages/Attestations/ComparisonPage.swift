@@ -66,8 +66,9 @@ struct ComparisonPage: VisitorPage {
                     throw ClientFailure.refused(
                         Phrase("The readings differ, so nothing was signed."))
                 }
-                _ = try await reads.attest(
-                    context.signer(visitor.account, visitor.key), channel: .web)
+                _ = try await signer.run(
+                    OperationRequest("attestation-attest", roles: .attesting), channel: .web
+                ) { reads.attest(in: $0) }
                 try? FileManager.default.removeItem(atPath: jobs.files.file(job.id))
                 try await store.end(job.id, .done, at: context.clock.seconds)
                 return .done(tr("You have attested these readings."))

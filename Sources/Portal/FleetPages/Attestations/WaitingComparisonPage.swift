@@ -2,6 +2,7 @@ import Client
 import FormData
 import Foundation
 import Intake
+import Ledger
 import Localization
 import Markup
 import PortalCore
@@ -49,8 +50,9 @@ struct WaitingComparisonPage: VisitorPage {
             let entries = try await WaitingEvidence(
                 for: visitor.account, owner: owner.account, client
             ).entries.filter { agreeing.contains($0.entry.rawValue) }
-            try await context.signer(visitor.account, visitor.key)
-                .attest(entries, channel: .web) { tally.add($0.entry, $1) }
+            try await signer.run(set: OperationRequest("attestation-attest", roles: .attesting)) {
+                try await $0.attest(entries, channel: .web) { tally.add($0.entry, $1) }
+            }
             let notice = tally.notice(
                 tr(
                     "You have attested {count} entry.",

@@ -41,10 +41,12 @@ extension TokenRequest {
                 for: account, owner: nil, context.client
             ).entries.filter { agreeing.contains($0.entry.rawValue) }
             var refusals: [AttestationResult.Refusal] = []
-            try await context.signer(account, caller.key).attest(entries, channel: .api) {
-                entry, result in
-                guard case .refused(let reason) = result else { return }
-                refusals.append((entry.entry, reason.phrase))
+            let request: OperationRequest = .init("attestation-attest", roles: .attesting)
+            try await context.signer(account, caller.key).run(set: request) { set in
+                try await set.attest(entries, channel: .api) { entry, result in
+                    guard case .refused(let reason) = result else { return }
+                    refusals.append((entry.entry, reason.phrase))
+                }
             }
             return CanonicalJSON(
                 AttestationResult(

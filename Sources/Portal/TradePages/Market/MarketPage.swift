@@ -73,7 +73,9 @@ struct MarketPage: VisitorPage {
             return .redirect(.market)
         }
         let result = try await submit(values) {
-            _ = try await VerifiedReads(LogIndex(entry), client).issue(signer, channel: .web)
+            _ = try await signer.run(OperationRequest("attestation-issue"), channel: .web) {
+                try await VerifiedReads(LogIndex(entry), client).issue(in: $0)
+            }
             return tr("The certificates are issued.")
         }
         return try await page(result)

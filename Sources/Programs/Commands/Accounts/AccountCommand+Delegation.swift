@@ -13,7 +13,7 @@ extension AccountCommand {
             subcommands: [Grant.self, End.self, DelegationList.self])
     }
 
-    struct Grant: AsyncParsableCommand {
+    struct Grant: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
             abstract: "Let an account act for this one; its previous roles are replaced.",
@@ -24,16 +24,17 @@ extension AccountCommand {
                 --key developer.key
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The account that may act.") var delegate: AccountID
         @Option(help: "admin,devices,metering,trading,attesting or all.") var roles: String
 
         func run() async throws {
             let roles = try KeyRoles(naming: roles, "--roles")
-            try await AccountCommand.delegate(to: delegate, roles, signing)
+            try await AccountCommand.delegate(to: delegate, roles, by: self)
         }
     }
 
-    struct End: AsyncParsableCommand {
+    struct End: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "end",
             abstract: "End a delegation immediately.",
@@ -41,10 +42,11 @@ extension AccountCommand {
                 Example: drec account delegation end A2 --account A4 --key developer.key
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The account that may no longer act.") var delegate: AccountID
 
         func run() async throws {
-            try await AccountCommand.delegate(to: delegate, [], signing)
+            try await AccountCommand.delegate(to: delegate, [], by: self)
         }
     }
 
@@ -64,14 +66,13 @@ extension AccountCommand {
     }
 
     private static func delegate(
-        to delegate: AccountID, _ roles: KeyRoles, _ signing: SigningOptions
+        to delegate: AccountID, _ roles: KeyRoles, by command: some OperationCommand
     ) async throws {
-        let id = try signing.account()
-        let receipt = try await signing.submit(Administration.delegate(delegate, roles).action)
+        let id = try command.signing.account()
         let names = roles.names.joined(separator: ", ")
-        signing.report(
-            receipt,
-            roles.isEmpty
+        try await command.record(
+            Administration.delegate(delegate, roles).action, .admin,
+            saying: roles.isEmpty
                 ? "\(delegate) no longer acts for \(id)" : "\(delegate) acts for \(id) in \(names)")
     }
 }

@@ -33,7 +33,7 @@ extension AccountCommand {
         }
     }
 
-    struct Add: AsyncParsableCommand {
+    struct Add: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "add",
             abstract: "Add keys with roles, and in the same step remove others.",
@@ -44,6 +44,7 @@ extension AccountCommand {
                 --key admin.key
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Key files to add; created if missing.") var files: [String]
         @Option(help: "Roles of the added keys: admin,devices,metering,trading,attesting or all.")
         var roles: String
@@ -59,17 +60,18 @@ extension AccountCommand {
             let keys = try files.map { try AccountKeys.loadOrCreate($0, option: "FILE") }
             let sentence: String = "\(files.count) added, \(remove.count) removed"
             guard remove.isEmpty else {
-                return try await signing.remove(
+                return try await self.remove(
                     remove, option: "--remove", leftovers: added, adding: keys.map { ($0, roles) },
                     saying: sentence)
             }
             var action = ProtoChangeKeys()
             action.add = keys.map { ProtoKeyGrant($0.publicKey, roles) }
-            try await signing.submit(.changeKeys(action), extraKeys: keys, saying: sentence)
+            try await record(
+                .changeKeys(action), .admin, by: signing.signer(and: keys), saying: sentence)
         }
     }
 
-    struct Remove: AsyncParsableCommand {
+    struct Remove: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove",
             abstract: "Remove keys permanently.",
@@ -80,12 +82,13 @@ extension AccountCommand {
                 Example: drec account keys remove trader.key --account A3 --key admin.key
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Public keys, 64 hexadecimal digits each, or their key files.")
         var keys: [PublicKeyArgument]
         @Option(help: LeftoverChoice.help) var added: LeftoverChoice?
 
         func run() async throws {
-            try await signing.remove(
+            try await remove(
                 keys, option: "KEY", leftovers: added, saying: "\(keys.count) removed")
         }
     }
@@ -116,14 +119,41 @@ extension AccountCommand {
             _ = try signing.signingKey()
             let key = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             action.keys = [ProtoKeyGrant(key.publicKey, .all)]
-            try await NewTakeoverKey.provide(named, option: option, beside: newKey) { next in
+            let signer: Signer = try signing.signer(and: [key])
+            let done: FinishedOperation<Void> = try await NewTakeoverKey.provide(
+                named, option: option, beside: newKey
+            ) { next in
                 action.takeoverKey = next
-                try await signing.submit(
-                    .takeOver(action), extraKeys: [key],
-                    saying: "\(id) has one key, \(key.publicKey), and no delegate")
+                return try await takeOver(action, by: signer)
+            } recorded: { _ in
+                try await signer.client.get(.account(id)).takeoverKey
+            }
+            if let number = done.number {
+                signing.report(
+                    try await signer.client.receipt(of: number),
+                    "\(id) has one key, \(key.publicKey), and no delegate")
             }
             await withdrawRecoveries(
                 by: Signer(client: signing.client, account: id, keys: [key], path: ""))
+        }
+
+        /// A takeover key has no account to keep an operation in, so this command takes no
+        /// idempotency key. The key works once, and a repetition finds the entry that it signed.
+        private func takeOver(_ action: ProtoTakeOver, by signer: Signer) async throws
+            -> FinishedOperation<Void>
+        {
+            var request: OperationRequest = .init("account-take-over")
+            request.willSend = { [run = Invocation.current] in run?.noteSending(hasKey: true) }
+            return try await signer.run(request, channel: .cli) { plan in
+                let latest: V1.Transaction? = try await signer.client.all(
+                    .transactions(account: signer.account, action: .takeOver)
+                ).first { $0.account == signer.account }
+                if let latest, latest.signers.map(\.publicKey) == signer.keys.map(\.publicKey) {
+                    plan.result = .entry(latest.entry)
+                } else {
+                    plan.add(.takeOver(action))
+                }
+            }
         }
 
         /// The takeover is final, so a failure here must not fail the command.

@@ -3,6 +3,7 @@ import Client
 import Foundation
 import Ledger
 import LedgerSchema
+import Localization
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -89,38 +90,51 @@ extension AccountCommand {
         }
     }
 
-    struct Admit: AsyncParsableCommand {
+    struct Admit: OperationCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             commandName: "admit", abstract: "Show a request file, and register its account or key.",
             discussion:
                 "Example: drec account admit north.request.json --key admin.key --account A1")
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var question: Question
         @Argument(help: "The request file.") var file: String
 
         func run() async throws {
-            let request: RequestFile = try RequestFile(
-                parsing: KeyFile.readStart(of: file, count: RequestFile.byteLimit + 1))
-            try await request.check(for: signing.signer())
-            for (label, value) in request.facts { Output.note("\(label): \(value)") }
-            request.warnWithoutTakeoverKey()
-            for namesake in try await signing.client.namesakes(
-                of: request.registration?.legalName ?? "")
-            {
-                Output.note("\(namesake)")
+            let bytes: [UInt8] = try KeyFile.readStart(of: file, count: RequestFile.byteLimit + 1)
+            let request: RequestFile = try RequestFile(parsing: bytes)
+            let signer: Signer = try signing.signer()
+            let done: FinishedOperation<Void> = try await carryOut(
+                .admin, files: [.sha256(bytes)], by: signer, confirm: confirm
+            ) { plan in
+                try await request.check(for: signer)
+                var lines: [String] = request.facts.map { "\($0): \($1)" } + request.warnings
+                lines += try await signer.client.namesakes(
+                    of: request.registration?.legalName ?? ""
+                )
+                .map { "\($0)" }
+                plan.consequences = Phrase(verbatim: lines.joined(separator: "\n"))
+                plan.add(request.action)
             }
+            await signing.report(
+                done,
+                saying: { receipt in
+                    let new: V1.AccountRegistered? = receipt.events.first(V1.AccountRegistered.self)
+                    return new.map { "\($0.account)  \($0.status)" } ?? "key added"
+                })
+        }
+
+        private func confirm(_ facts: Phrase) throws {
+            Output.note("\(facts)")
             try question.ask(
                 "Confirm the fingerprint with the sender by phone.", mustBeAnswered: true)
-            let receipt: FinalReceipt = try await signing.submit(request.action)
-            let new: V1.AccountRegistered? = receipt.events.first(V1.AccountRegistered.self)
-            signing.report(receipt, new.map { "\($0.account)  \($0.status)" } ?? "key added")
         }
     }
 }
 
 extension RequestFile {
-    fileprivate func warnWithoutTakeoverKey() {
-        guard registration?.takeoverKey.isEmpty == true else { return }
-        Output.note("unsafe: the new account has no takeover key: ask for a new request file")
+    fileprivate var warnings: [String] {
+        guard registration?.takeoverKey.isEmpty == true else { return [] }
+        return ["unsafe: the new account has no takeover key: ask for a new request file"]
     }
 }

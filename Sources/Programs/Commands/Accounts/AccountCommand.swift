@@ -22,7 +22,7 @@ struct AccountCommand: AsyncParsableCommand {
             subcommands: ProfileCommands<AccountSubject>.all)
     }
 
-    struct Register: AsyncParsableCommand {
+    struct Register: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "register",
             abstract: "Register an account; the sponsor signs, and so does the new key.",
@@ -34,6 +34,7 @@ struct AccountCommand: AsyncParsableCommand {
                 --takeover-key vault.key --key aggregator.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Option(help: "developer, aggregator, buyer, intermediary, on-site-generator, auditor, …")
         var kind: String
         @Option(help: "Legal name of the organisation; none for an individual.") var name = ""
@@ -71,16 +72,32 @@ struct AccountCommand: AsyncParsableCommand {
             let key = try AccountKeys.loadOrCreate(newKey, option: "--new-key")
             action.keys = [ProtoKeyGrant(key.publicKey, .all)]
             try await KeptProfiles.keeping([document].compactMap { $0 }, signer) { kept in
-                let receipt: FinalReceipt = try await NewTakeoverKey.provide(
+                let done: FinishedOperation<Plan.Step> = try await NewTakeoverKey.provide(
                     named, option: "--takeover-key", beside: newKey
                 ) { takeover in
                     action.takeoverKey = takeover
-                    return try await signing.submit(.registerAccount(action), extraKeys: [key])
+                    return try await carryOut(.admin, by: signing.signer(and: [key])) {
+                        $0.add(.registerAccount(action))
+                    }
+                } recorded: {
+                    Self.registration(in: $0)?.takeoverKey
                 }
                 if let document {
-                    try await signer.client.upload([document], kept?.path)
+                    try await KeptProfiles.deliver(
+                        document, keptIn: kept?.path,
+                        recorded: Self.registration(in: done)?.profileRoot, by: signer)
                 }
-                signing.report(receipt, receipt.sentence(line))
+                await signing.report(done, event: line)
+            }
+        }
+
+        private static func registration(in done: FinishedOperation<Plan.Step>) -> V1
+            .RegisterAccount?
+        {
+            if case .registerAccount(let action) = done.receipts.last?.action {
+                action
+            } else {
+                nil
             }
         }
 
@@ -142,11 +159,13 @@ struct AccountCommand: AsyncParsableCommand {
 
     struct Approve: ActionCommand {
         static let action = AccountActions.approve
+        static let roles: KeyRoles = .admin
         static let configuration = CommandConfiguration(
             commandName: "approve",
             abstract: "Approve or reinstate an account, as the initiative.",
             discussion: "Example: drec account approve A7 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
 
         func sentence(_ action: ProtoApproveAccount, _ receipt: FinalReceipt) -> String {
@@ -156,6 +175,7 @@ struct AccountCommand: AsyncParsableCommand {
 
     struct Suspend: ActionCommand {
         static let action = AccountActions.suspend
+        static let roles: KeyRoles = .admin
         static let configuration = CommandConfiguration(
             commandName: "suspend",
             abstract: "Suspend an account immediately, as the initiative.",
@@ -166,6 +186,7 @@ struct AccountCommand: AsyncParsableCommand {
                 --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
 
         func sentence(_ action: ProtoSuspendAccount, _ receipt: FinalReceipt) -> String {

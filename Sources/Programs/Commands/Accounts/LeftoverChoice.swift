@@ -17,14 +17,15 @@ enum LeftoverChoice: String, ExpressibleByArgument, CaseIterable {
     }
 }
 
-extension SigningOptions {
+extension OperationCommand {
     /// Removes keys with a ``KeyRemoval``, and reports what has ended with them.
     func remove(
         _ arguments: [PublicKeyArgument], option: String, leftovers choice: LeftoverChoice?,
-        adding new: [(key: any AccountKey, roles: KeyRoles)] = [], saying sentence: String
+        adding new: [KeyRemoval.NewKey] = [], saying sentence: String
     ) async throws {
         let keys: [PublicKey] = try arguments.map { try $0.key(option) }
-        let signer: Signer = try signer()
+        let signer: Signer = try signing.signer()
+        let request: OperationRequest = try await operation(.admin)
         var removal: KeyRemoval = KeyRemoval(of: keys, by: signer, channel: .cli)
         let found: KeyRemoval.Leftovers = try await removal.leftovers()
         let added: [String] = found.keys.map(\.hex) + found.delegates.map(\.description)
@@ -40,11 +41,11 @@ extension SigningOptions {
             removal.sparedKeys = Set(found.keys)
             removal.sparedDelegates = Set(found.delegates)
         }
-        let (receipt, ended) = try await removal.run(adding: new)
+        let (receipt, ended) = try await removal.run(as: request, adding: new)
         if let receipt {
-            report(receipt, sentence)
+            signing.report(receipt, sentence)
         } else {
-            node.answer([:], or: "the keys were removed before")
+            signing.node.answer([:], or: "the keys were removed before")
         }
         for name in keeps ? added : [] {
             Output.note("kept, although a removed key added it: \(name)")

@@ -7,37 +7,52 @@ enum NewTakeoverKey {
     /// - Parameters:
     ///   - accountKey: the account's new key, beside whose file the takeover key is saved.
     ///   - use: records the public key. If it is refused, the new file is deleted.
+    ///   - recorded: returns the key that the ledger has. An earlier run may have made it.
     static func provide<Value>(
         _ named: Data?, option: String, beside accountKey: String,
-        use: (Data) async throws -> Value
+        use: (Data) async throws -> Value, recorded: ((Value) async throws -> PublicKey?)? = nil
     ) async throws -> Value {
         if let named { return try await use(named) }
-        let path: String = try freePath(beside: accountKey)
+        let (earlier, path): ([String], String) = try paths(beside: accountKey)
         let key: SigningKey = try KeyFile.loadOrCreate(path, option: option)
-        let advice: String = "takeover key: \(path). Store it offline, apart from the account's key"
+        let value: Value
         do {
-            let value: Value = try await use(Data(key.publicKey.bytes))
-            Output.note(advice)
-            return value
+            value = try await use(Data(key.publicKey.bytes))
         } catch let failure as ClientFailure {
             // After any other failure the ledger may have the key, although its response was lost.
             if failure.isRefusal { try? FileManager.default.removeItem(atPath: path) }
-            if case .unsettled = failure { Output.note(advice) }
+            if case .unsettled = failure { advise(path) }
             throw failure
+        } catch let other as KeyOfOtherRequest {
+            try? FileManager.default.removeItem(atPath: path)
+            throw other
         }
+        guard let inForce = try await recorded?(value), inForce != key.publicKey else {
+            advise(path)
+            return value
+        }
+        try? FileManager.default.removeItem(atPath: path)
+        for path in earlier where (try? KeyFile.load(path, option: option))?.publicKey == inForce {
+            advise(path)
+        }
+        return value
+    }
+
+    private static func advise(_ path: String) {
+        Output.note("takeover key: \(path). Store it offline, apart from the account's key")
     }
 
     /// An existing file may be another account's takeover key, so it is never used again.
-    private static func freePath(beside accountKey: String) throws -> String {
+    private static func paths(beside accountKey: String) throws -> (taken: [String], free: String) {
         let name: String =
             TokenAddress.isOne(accountKey) ? try AccountKeys.stateFolder() + "/account" : accountKey
         let stem: String = (name.hasSuffix(".key") ? String(name.dropLast(4)) : name) + "-takeover"
+        var taken: [String] = []
         var path: String = stem + ".key"
-        var number: Int = 1
         while FileManager.default.fileExists(atPath: path) {
-            number += 1
-            path = "\(stem)-\(number).key"
+            taken.append(path)
+            path = "\(stem)-\(taken.count + 1).key"
         }
-        return path
+        return (taken, path)
     }
 }

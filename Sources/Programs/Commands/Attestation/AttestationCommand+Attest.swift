@@ -7,7 +7,7 @@ import Primitives
 import Wire
 
 extension AttestationCommand {
-    struct Attest: AsyncParsableCommand {
+    struct Attest: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "attest",
             abstract: "Compare readings with your own, and attest them if they agree.",
@@ -22,6 +22,7 @@ extension AttestationCommand {
                 Example: drec attestation attest --file own.csv --key auditor.key --account A9
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Only the entry that recorded these readings, #1234 or 1234.") var entry:
             LogIndex?
         @Option(help: "Your own readings.") var file: String
@@ -37,6 +38,20 @@ extension AttestationCommand {
         func run() async throws {
             let signer = try signing.signer()
             guard let entry else { return try await attestAll(signer) }
+            let done: FinishedOperation<Void> = try await carryOut(
+                .attesting, files: [.ofTable(at: file)], by: signer
+            ) { try await agreeingReads(of: entry, signer).attest(in: $0) }
+            let count: Int = try await signer.client.get(.verification(entry)).readsCount
+            await signing.report(done) { _ in
+                Digits.count(
+                    UInt64(clamping: count), "reading agrees and is", "readings agree and are")
+                    + " attested"
+            }
+        }
+
+        private func agreeingReads(of entry: LogIndex, _ signer: Signer) async throws
+            -> VerifiedReads
+        {
             let reads = try await VerifiedReads(entry, signer.client)
             var seen = RecordedReads(client: signer.client, owner: reads.owner)
             seen.unnamed = reads.onlyDevice.flatMap { ExternalID("\($0)") }
@@ -49,27 +64,32 @@ extension AttestationCommand {
                         + (compared.differing.count == 1 ? "differs: " : "differ: ")
                         + "nothing was signed")
             }
-            let count = UInt64(reads.recorded.count)
-            signing.report(
-                try await reads.attest(signer, channel: .cli),
-                Digits.count(count, "reading agrees and is", "readings agree and are")
-                    + " attested")
+            return reads
         }
 
         private func attestAll(_ signer: Signer) async throws {
+            let printer: BulkPrinter = .init(
+                "attested", by: "verification",
+                words: ["absent": "not in your file", "differs": "with differences"],
+                isJSON: signing.json)
+            try await carryOut(
+                set: .attesting, files: [.ofTable(at: file)], by: signer, printing: printer,
+                attestAgreeing)
+        }
+
+        private func attestAgreeing(_ set: SetOperation, _ printer: inout BulkPrinter) async throws
+        {
+            let signer: Signer = set.signer
             let waiting = try await WaitingEvidence(
                 for: signer.account, owner: owner, signer.client)
             let total = waiting.entries.count
-            var printer = BulkPrinter(
-                "attested", by: "verification", of: total, isJSON: signing.node.json)
+            printer.total = total
             guard let first = waiting.firstOwner else {
                 if let owner, try await signer.client.find(.account(owner)) == nil {
                     throw ClientFailure.refused("--owner: there is no account \(owner)")
                 }
-                Output.note("No readings are waiting for your attestation.")
-                return try printer.finish()
+                return Output.note("No readings are waiting for your attestation.")
             }
-            async let ready = signer.forManyTransactions()
             var seen = RecordedReads(client: signer.client, owner: first)
             var bar = ProgressBar("compared", isShown: !signing.node.json)
             var findings: [(entry: V1.Verification, finding: WaitingEvidence.Finding)] = []
@@ -90,8 +110,7 @@ extension AttestationCommand {
                     printer.fail(number, called: "\(entry.entry)", as: "differs", reason)
                 }
             }
-            try await ready.attest(agreeing, channel: .cli) { printer.show($0.entry, $1) }
-            try printer.finish(["absent": "not in your file", "differs": "with differences"])
+            try await set.attest(agreeing, channel: .cli) { printer.show($0.entry, $1) }
         }
     }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Client
 import Ledger
 import LedgerSchema
+import Localization
 import Primitives
 import Wire
 import Workflows
@@ -34,7 +35,7 @@ struct AttestationCommand: AsyncParsableCommand {
         }
     }
 
-    struct Revoke: AsyncParsableCommand {
+    struct Revoke: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "revoke",
             abstract: "Revoke an attestation; its certificates are frozen.",
@@ -43,6 +44,7 @@ struct AttestationCommand: AsyncParsableCommand {
                 --account A9
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
         @Option(help: "fraud, data-mismatch, clerical or key-compromised.") var reason: String
         @Option(help: "As the initiative: the banned attestor whose attestation is revoked.")
@@ -52,18 +54,25 @@ struct AttestationCommand: AsyncParsableCommand {
         func run() async throws {
             let request = try Administration.revokeAttestation(
                 entry, attestor: attestor ?? signing.account(), Choice.named(reason, "--reason"))
-            let energy = try await signing.client.find(.verification(entry))?.wattHours
-            try question.ask(
-                "Certificates that depend on entry \(entry) may be frozen, whoever owns them"
-                    + (energy.map { ": up to \($0.thousandth) kWh." } ?? "."),
-                mustBeAnswered: true)
-            let receipt = try await signing.submit(request.action)
-            let isFrozen = receipt.events.first(V1.EnergyFrozen.self) != nil
-            signing.report(receipt, isFrozen ? "revoked; its energy is frozen" : "revoked")
+            let done: FinishedOperation<Void> = try await carryOut(
+                [.admin, .attesting], confirm: question.require
+            ) { plan in
+                let energy = try await signing.client.find(.verification(entry))?.wattHours
+                plan.consequences = Phrase(
+                    verbatim: "Certificates that depend on entry \(entry) may be frozen, whoever "
+                        + "owns them" + (energy.map { ": up to \($0.thousandth) kWh." } ?? "."))
+                plan.add(request.action)
+            }
+            await signing.report(
+                done,
+                saying: { receipt in
+                    let isFrozen = receipt.events.first(V1.EnergyFrozen.self) != nil
+                    return isFrozen ? "revoked; its energy is frozen" : "revoked"
+                })
         }
     }
 
-    struct Issue: AsyncParsableCommand {
+    struct Issue: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "issue",
             abstract: "Issue the certificates of attested readings; any account may.",
@@ -73,6 +82,7 @@ struct AttestationCommand: AsyncParsableCommand {
                 Example: drec attestation issue --all --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
         @Flag(help: "Issue all entries that have their attestations.") var all = false
         @Option(help: "With --all: whose entries; default your own.") var owner: AccountID?
@@ -87,19 +97,24 @@ struct AttestationCommand: AsyncParsableCommand {
 
         func run() async throws {
             var signer = try signing.signer()
-            guard let entry else { return try await issueAll(signer) }
+            guard let entry else {
+                let printer: BulkPrinter = .init(
+                    "issued", by: "verification", words: ["waiting": "waiting for attestors"],
+                    isJSON: signing.json)
+                return try await carryOut(set: .all, by: signer, printing: printer, issueAll)
+            }
             signer.isConfirmed = fillFrozen
-            let receipt = try await VerifiedReads(entry, signer.client)
-                .issue(signer, channel: .cli)
-            signing.report(receipt, "the energy of entry \(entry) is issued")
+            let done: FinishedOperation<Void> = try await carryOut(.all, by: signer) {
+                try await VerifiedReads(entry, signer.client).issue(in: $0)
+            }
+            await signing.report(done) { _ in "the energy of entry \(entry) is issued" }
         }
 
-        private func issueAll(_ signer: Signer) async throws {
-            let (attested, waiting) = try await signer.client.evidenceToIssue(
-                of: owner ?? signer.account)
-            var printer = BulkPrinter(
-                "issued", by: "verification", of: attested.count, isJSON: signing.node.json)
-            try await signer.issue(attested, channel: .cli) { entry, result in
+        private func issueAll(_ set: SetOperation, _ printer: inout BulkPrinter) async throws {
+            let (attested, waiting) = try await set.signer.client.evidenceToIssue(
+                of: owner ?? set.signer.account)
+            printer.total = attested.count
+            try await set.issue(attested, channel: .cli) { entry, result in
                 // Two auditors are enough attestors, and still lack an operator.
                 if case .refused(let reason) = result, reason.code == .quorumMissing {
                     return printer.count("waiting")
@@ -107,7 +122,6 @@ struct AttestationCommand: AsyncParsableCommand {
                 printer.show(entry, result)
             }
             printer.count("waiting", waiting)
-            try printer.finish(["waiting": "waiting for attestors"])
         }
     }
 }

@@ -1,6 +1,8 @@
 import ArgumentParser
 import Client
+import Ledger
 import LedgerSchema
+import Localization
 import Primitives
 import Wire
 
@@ -23,7 +25,7 @@ struct AttestorCommand: AsyncParsableCommand {
         }
     }
 
-    struct Allow: AsyncParsableCommand {
+    struct Allow: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "allow",
             abstract: "Allow an auditor or an operator to attest for up to a year.",
@@ -34,6 +36,7 @@ struct AttestorCommand: AsyncParsableCommand {
                 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The account.") var id: AccountID
         @OptionGroup var end: PeriodEnd
 
@@ -42,12 +45,18 @@ struct AttestorCommand: AsyncParsableCommand {
             var action = ProtoSetAttestor()
             action.account = id.rawValue
             action.until = try (end.timestamp() ?? year).rawValue
-            try await signing.submit(
-                .setAttestor(action), saying: "\(id) may attest until \(Timestamp(action.until))")
+            let done: FinishedOperation<Plan.Step> = try await carryOut(.admin) {
+                $0.add(.setAttestor(action))
+            }
+            var until: Timestamp = .init(action.until)
+            if case .setAttestor(let recorded) = done.receipts.last?.action {
+                until = recorded.until ?? until
+            }
+            await signing.report(done) { _ in "\(id) may attest until \(until)" }
         }
     }
 
-    struct Ban: AsyncParsableCommand {
+    struct Ban: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "ban",
             abstract: "Ban an attestor permanently and revoke its attestations.",
@@ -57,24 +66,48 @@ struct AttestorCommand: AsyncParsableCommand {
                 Example: drec attestor ban A9 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The account.") var id: AccountID
         @OptionGroup var question: Question
 
         func run() async throws {
-            try question.ask(
-                "\(id) can never attest again, and energy that needs its attestation is frozen.",
-                mustBeAnswered: true)
+            let ban: FinalReceipt? = try await carryOut(.admin, confirm: question.require, plan)
+                .receipts.last
+            if let ban, ban.proposal != nil {
+                signing.report(ban, "")
+                return Output.note("once it is carried out, run this again to revoke attestations")
+            }
+            // Only after the ban can no further attestation come.
+            let (revoked, refusals) = try await carryOut(each: .admin, part: 1, revocations)
+            try requireNone(refusals.map(\.1))
+            guard let receipt = ban ?? revoked.first else {
+                return signing.node.answer(
+                    ["account": .string("\(id)"), "banned": true, "revoked": .unsigned(0)],
+                    or: "\(id) is banned already, and no attestation is left to revoke")
+            }
+            var count: Int = 0
+            for case .revokeAttestation(let action) in revoked.compactMap(\.action) {
+                count += action.verifications.count
+            }
+            signing.report(
+                receipt,
+                "\(id) is banned; \(count.counted("attestation was", "attestations were")) revoked")
+        }
+
+        private func plan(_ plan: Plan) async throws {
+            plan.consequences = Phrase(
+                verbatim: "\(id) can never attest again, and energy that needs its attestation is "
+                    + "frozen.")
             let isBanned = try await signing.client.all(.attestors).contains {
                 $0.account == id && $0.bannedByEntry != nil
             }
             var ban = ProtoSetAttestor()
             ban.account = id.rawValue
             ban.banned = true
-            var receipt = isBanned ? nil : try await signing.submit(.setAttestor(ban))
-            if let receipt, receipt.proposal != nil {
-                signing.report(receipt, "")
-                return Output.note("once it is carried out, run this again to revoke attestations")
-            }
+            if !isBanned { plan.add(.setAttestor(ban)) }
+        }
+
+        private func revocations() async throws -> [AnyAction] {
             for recall in try await signing.client.all(.recalls())
             where recall.reviewerBanned == true && [recall.opener, recall.confirmer].contains(id) {
                 Output.note(
@@ -83,28 +116,17 @@ struct AttestorCommand: AsyncParsableCommand {
             let entries = try await signing.client.all(.verifications(attestor: id))
                 .filter { $0.status != .corrected && $0.standingAttestors.contains(id) }
                 .map(\.entry.rawValue)
-            for start in stride(from: 0, to: entries.count, by: 256) {
+            return entries.batched(upTo: LedgerLimits.attestedAtOnce).map { batch in
                 var revocation = ProtoRevokeAttestation()
                 revocation.attestor = id.rawValue
-                revocation.verifications = Array(entries[start..<min(start + 256, entries.count)])
+                revocation.verifications = batch
                 revocation.reason = .fraud
-                let revoked = try await signing.submit(.revokeAttestation(revocation))
-                receipt = receipt ?? revoked
+                return .revokeAttestation(revocation)
             }
-            guard let receipt else {
-                return signing.node.answer(
-                    ["account": .string("\(id)"), "banned": true, "revoked": .unsigned(0)],
-                    or: "\(id) is banned already, and no attestation is left to revoke")
-            }
-            signing.report(
-                receipt,
-                "\(id) is banned; "
-                    + "\(entries.count.counted("attestation was", "attestations were")) revoked"
-            )
         }
     }
 
-    struct Bond: AsyncParsableCommand {
+    struct Bond: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "bond",
             abstract: "Set the EDM that every attestor must hold, as the initiative.",
@@ -115,17 +137,23 @@ struct AttestorCommand: AsyncParsableCommand {
                 Example: drec attestor bond 1000 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "EDM; 0 for no bond.") var amount: UnitsArgument
         @OptionGroup var question: Question
 
         func run() async throws {
-            var action = ProtoSetRoutePolicy()
-            action.policy = try await signing.client.policy(at: .maximum)
-            try question.show(
-                "The bond of every attestor changes from \(action.policy.attestorBond.millionth) "
-                    + "to \(amount.micro.millionth) EDM.")
-            action.policy.attestorBond = amount.micro
-            try await signing.submit(.setRoutePolicy(action)) { (event: V1.RouteChanged) in
+            let done: FinishedOperation<Void> = try await carryOut(.admin, confirm: question.show) {
+                plan in
+                var action = ProtoSetRoutePolicy()
+                action.policy = try await signing.client.policy(at: .maximum)
+                plan.consequences = Phrase(
+                    verbatim: "The bond of every attestor changes from "
+                        + "\(action.policy.attestorBond.millionth) to \(amount.micro.millionth) EDM."
+                )
+                action.policy.attestorBond = amount.micro
+                plan.add(.setRoutePolicy(action))
+            }
+            await signing.report(done) { (event: V1.RouteChanged) in
                 "attestors hold \(amount.micro.millionth) EDM from \(event.effective)"
             }
         }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Intake
+import Ledger
 import Primitives
 import Wire
 
@@ -29,7 +30,7 @@ struct ProgrammeCommand: AsyncParsableCommand {
         }
     }
 
-    struct Change: AsyncParsableCommand {
+    struct Change: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "set", abstract: "Set programmes from a table, as the initiative.",
             discussion: """
@@ -41,6 +42,7 @@ struct ProgrammeCommand: AsyncParsableCommand {
                 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The table.") var file: String
         @Option(help: "Only this number; may be repeated.") var only: [UInt64] = []
         @Option(help: "An account that acts for the registry; may be repeated.")
@@ -51,20 +53,32 @@ struct ProgrammeCommand: AsyncParsableCommand {
             guard registrar.isEmpty || !noRegistrars else {
                 throw ValidationError("--no-registrars contradicts --registrar")
             }
-            let known = try await signing.client.all(.programmes)
-            let rows = try ProgrammeTable(file, over: known).programmes
-                .filter { only.isEmpty || only.contains($0.number) }
-            guard !rows.isEmpty else { throw ValidationError("\(file) has none of these") }
-            for row in rows {
-                var action = row
-                if noRegistrars || !registrar.isEmpty {
-                    action.programme.registrars = registrar.map(\.rawValue)
-                }
-                try await signing.submit(.setProgramme(action)) { (event: V1.RouteChanged) in
+            let (receipts, refusals) = try await carryOut(
+                each: .admin, files: [.ofTable(at: file)], actions)
+            for receipt in receipts {
+                guard case .setProgramme(let row) = receipt.action else { continue }
+                let sentence: String = receipt.sentence { (event: V1.RouteChanged) in
                     "programme \(row.number) is \(row.programme.code)"
                         + (event.effective > WallClock.command.now
                             ? " from \(event.effective)" : "")
                 }
+                signing.report(receipt, sentence)
+                if receipt.proposal != nil { await signing.showBallot(receipt.index) }
+            }
+            try requireNone(refusals.map(\.1))
+        }
+
+        private func actions() async throws -> [ProtoTransactionBody.OneOf_Action] {
+            let known = try await signing.client.all(.programmes)
+            let rows = try ProgrammeTable(file, over: known).programmes
+                .filter { only.isEmpty || only.contains($0.number) }
+            guard !rows.isEmpty else { throw ValidationError("\(file) has none of these") }
+            return rows.map { row in
+                var action = row
+                if noRegistrars || !registrar.isEmpty {
+                    action.programme.registrars = registrar.map(\.rawValue)
+                }
+                return .setProgramme(action)
             }
         }
     }

@@ -9,7 +9,7 @@ import Wire
 import Workflows
 
 extension AuthorityCommand {
-    struct Propose: AsyncParsableCommand {
+    struct Propose: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "propose",
             abstract: "Propose a change of the authorities, as the initiative or a member.",
@@ -21,6 +21,7 @@ extension AuthorityCommand {
                 Example: drec authority propose --add south --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Option(help: "A newcomer gets a seat.") var add: [String] = []
         @Option(help: "An authority loses its seat.") var remove: [String] = []
         @Option(help: "OLD=NEW: a newcomer gets an authority's seat.") var replace: [String] = []
@@ -46,6 +47,43 @@ extension AuthorityCommand {
                 }
                 return (parts[0], parts[1])
             }
+            let signer: Signer = try signing.signer()
+            let done: FinishedOperation<Void> = try await carryOut(.admin, by: signer) {
+                try await plan($0, replacing: pairs, signer)
+            }
+            guard let proposed = try await signer.client.proposingReceipt(of: done) else { return }
+            let approval: FinalReceipt? = done.receipts.last {
+                $0.action?.name == .approveAuthorityChange
+            }
+            let receipt: FinalReceipt = approval ?? proposed
+            signing.report(receipt, receipt.sentence(progress))
+            await signing.showBallot(proposed.index)
+        }
+
+        /// An approval names the change by its entry, so it takes a round of its own.
+        private func plan(_ plan: Plan, replacing pairs: [(String, String)], _ signer: Signer)
+            async throws
+        {
+            var number: LogIndex? = plan.earlier.first?.index
+            if number == nil {
+                number = try await signer.propose(
+                    .proposeAuthorityChange(action(replacing: pairs)), reason: reason, in: plan)
+            }
+            guard approve else { return }
+            guard let number else {
+                plan.isLast = false
+                return
+            }
+            plan.result = .entry(number)
+            let approval: AuthorityApproval = try await .init(of: number.rawValue, signer.client)
+            if approval.change?.approvals.contains(signer.account) == false {
+                plan.add(approval.action)
+            }
+        }
+
+        private func action(replacing pairs: [(String, String)]) async throws
+            -> ProtoProposeAuthorityChange
+        {
             let shown = try await ShownSeats(signing.client)
             var action = ProtoProposeAuthorityChange()
             action.effective = effective?.timestamp.rawValue ?? 0
@@ -62,32 +100,15 @@ extension AuthorityCommand {
                 let seat = try shown.seat(name)
                 action.changes.append(.with { $0.to = seat })
             }
-            try await submit(action)
-        }
-
-        private func submit(_ action: ProtoProposeAuthorityChange) async throws {
             try await signing.check(reason: reason)
             try await Membership(signing.client).outlook(
                 for: action.changes, at: effective?.timestamp ?? .maximum)?.after.requireQuorum(
                     unlessForced: force)
-            var receipt: FinalReceipt = try await signing.submit(.proposeAuthorityChange(action))
-            let number: LogIndex = receipt.index
-            if let reason {
-                _ = try await signing.submit(Administration.comment(on: number, reason).action)
-            }
-            if approve {
-                let approval: AuthorityApproval = try await .init(
-                    of: number.rawValue, signing.client)
-                if try approval.change?.approvals.contains(signing.account()) == false {
-                    receipt = try await signing.submit(approval.action)
-                }
-            }
-            signing.report(receipt, receipt.sentence(progress))
-            await signing.showBallot(number)
+            return action
         }
     }
 
-    struct Approve: AsyncParsableCommand {
+    struct Approve: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "approve",
             abstract: "Approve a change of the authorities, as pending approve does.",
@@ -98,17 +119,19 @@ extension AuthorityCommand {
                 Example: drec authority approve '#12' --key keys/account.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The change, as authority list shows it.") var change: LogIndex
         @OptionGroup var question: Question
         @Flag(help: .withoutQuorum) var force: Bool = false
 
         func run() async throws {
-            try await PendingCommand.approve([change.rawValue], signing, question, force: force)
+            try await PendingCommand.approve(by: self, question, force: force) { [change.rawValue] }
         }
     }
 
     struct Withdraw: ActionCommand {
         static let action = AuthorityActions.withdraw
+        static let roles: KeyRoles = .admin
         static let configuration = CommandConfiguration(
             commandName: "withdraw",
             abstract: "Withdraw a change of the authorities, as pending cancel does.",
@@ -118,6 +141,7 @@ extension AuthorityCommand {
                 Example: drec authority withdraw '#12' --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
 
         func sentence(_ action: ProtoWithdrawAuthorityChange, _ receipt: FinalReceipt) -> String {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Client
+import Ledger
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -38,7 +39,7 @@ extension AuthorityCommand {
             }
         }
 
-        struct Submit: AsyncParsableCommand {
+        struct Submit: OperationCommand {
             static let configuration = CommandConfiguration(
                 commandName: "submit",
                 abstract: "Put a double vote on record, as the initiative or an authority.",
@@ -50,17 +51,20 @@ extension AuthorityCommand {
                     --account A2
                     """)
             @OptionGroup var signing: SigningOptions
+            @OptionGroup var idempotency: IdempotencyOption
             @Argument(help: "Name of the authority that signed twice.") var authority: String
             @Option(help: "Of this epoch; the latest one if omitted.") var epoch: UInt64?
 
             func run() async throws {
-                guard let seen = try await Evidence.seen(signing.client) else {
-                    throw ClientFailure.failed(
-                        "no node reports its observations at \(signing.client.memberURL); see "
-                            + "--member (DREC_MEMBER)")
+                let done: FinishedOperation<Void> = try await carryOut(.admin) { plan in
+                    guard let seen = try await Evidence.seen(signing.client) else {
+                        throw ClientFailure.failed(
+                            "no node reports its observations at \(signing.client.memberURL); see "
+                                + "--member (DREC_MEMBER)")
+                    }
+                    plan.add(.reportDoubleVote(try find(in: seen.map(\.value))))
                 }
-                let report = try find(in: seen.map(\.value))
-                try await signing.submit(.reportDoubleVote(report)) {
+                await signing.report(done) {
                     (event: V1.DoubleVoteReported) in
                     "on record: \(event.authority) signed twice in epoch \(event.epoch), "
                         + "view \(event.view)"

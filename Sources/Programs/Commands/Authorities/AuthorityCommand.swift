@@ -73,7 +73,7 @@ struct AuthorityCommand: AsyncParsableCommand {
         }
     }
 
-    struct Join: AsyncParsableCommand {
+    struct Join: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "join",
             abstract: "Show that you hold an authority's keys and that your node has caught up.",
@@ -85,6 +85,7 @@ struct AuthorityCommand: AsyncParsableCommand {
                 --tls-key keys/tls.key --log-key keys/log.key --key keys/account.key --account A5
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Option(help: "Name of the seat; for a key change, its current name.") var name: String
         @Option(help: "Key file that will sign votes.") var voteKey: String
         @Option(help: "Key file of the links to other members.") var tlsKey: String
@@ -96,17 +97,22 @@ struct AuthorityCommand: AsyncParsableCommand {
                 try KeyFile.load(tlsKey, option: "--tls-key"),
                 try KeyFile.load(logKey, option: "--log-key"),
             ]
-            let status = try await signing.client.get(.status)
             var action = ProtoJoinAuthorities()
             action.name = name
             action.voteKey = Data(keys[0].publicKey.bytes)
             action.tlsKey = Data(keys[1].publicKey.bytes)
             action.logKey = Data(keys[2].publicKey.bytes)
-            action.height = status.height.rawValue
-            action.blockHash = Data(status.headHash.bytes)
-            try await signing.submit(
-                .joinAuthorities(action), extraKeys: keys,
-                saying: "\(name) has shown its keys, at block \(status.height)")
+            let done: FinishedOperation<Void> = try await carryOut(
+                .admin, by: signing.signer(and: keys)
+            ) { plan in
+                let status = try await signing.client.get(.status)
+                action.height = status.height.rawValue
+                action.blockHash = Data(status.headHash.bytes)
+                plan.add(.joinAuthorities(action))
+            }
+            guard case .joinAuthorities(let shown) = done.receipts.last?.action else { return }
+            await signing.report(done) { _ in "\(name) has shown its keys, at block \(shown.height)"
+            }
         }
     }
 

@@ -5,7 +5,7 @@ import Ledger
 import Primitives
 import Wire
 
-struct IssueCommand: AsyncParsableCommand {
+struct IssueCommand: OperationCommand {
     static let configuration = CommandConfiguration(
         commandName: "issue", abstract: "Issue the D-RECs of deferred or waiting readings.",
         discussion: """
@@ -23,6 +23,7 @@ struct IssueCommand: AsyncParsableCommand {
         """
 
     @OptionGroup var signing: SigningOptions
+    @OptionGroup var idempotency: IdempotencyOption
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
     @Argument(help: "Files of the readings.") var files: [String] = []
     @Flag(help: "Issue all your readings that are deferred, were released, or wait.") var all =
@@ -36,6 +37,24 @@ struct IssueCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard let entry else { return try await mintAll() }
+        let done: FinishedOperation<Void> = try await carryOut(
+            .metering, files: files.map(Digest.ofTable), by: signer()
+        ) { try await plan($0, issuing: entry) }
+        guard let receipt = done.receipts.last else { return }
+        if signing.node.json { return Output.raw(receipt.bytes) }
+        ReadPrinter(isJSON: false).showIssues(of: receipt)
+        let placed = receipt.events.first(V1.EnergyPlaced.self)
+        let waiting = placed?.waitingRows?.reduce(0) { $0 + $1.count } ?? 0
+        let count: Int = receipt.transaction?.readsCount ?? 0
+        signing.report(
+            receipt,
+            waiting == 0
+                ? "\(count.counted("reading")) of entry \(entry) issued"
+                : "\(waiting.counted("reading")) of entry \(entry) left waiting for an approval")
+        if waiting > 0 { try await noteWaysOn() }
+    }
+
+    private func plan(_ plan: Plan, issuing entry: LogIndex) async throws {
         let evidence = try await ReadReview(entry, signing.client)
         let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles(recordedBy: entry)
         guard evidence.count == UInt64(rows.count) else {
@@ -46,17 +65,7 @@ struct IssueCommand: AsyncParsableCommand {
         guard evidence.holds(rows) else {
             throw ClientFailure.refused("these are not the readings that \(entry) recorded")
         }
-        let receipt = try await evidence.mint(try signer(), rows: rows, channel: .cli)
-        if signing.node.json { return Output.raw(receipt.bytes) }
-        ReadPrinter(isJSON: false).showIssues(of: receipt)
-        let placed = receipt.events.first(V1.EnergyPlaced.self)
-        let waiting = placed?.waitingRows?.reduce(0) { $0 + $1.count } ?? 0
-        signing.report(
-            receipt,
-            waiting == 0
-                ? "\(rows.count.counted("reading")) of entry \(entry) issued"
-                : "\(waiting.counted("reading")) of entry \(entry) left waiting for an approval")
-        if waiting > 0 { try await noteWaysOn() }
+        try await evidence.issue(in: plan, rows: rows)
     }
 
     private func noteWaysOn() async throws {
@@ -78,20 +87,25 @@ struct IssueCommand: AsyncParsableCommand {
     }
 
     private func mintAll() async throws {
-        let signer = try signer()
-        let (ready, held) = try await signer.client.readingsToMint(of: signer.account)
-        var printer = BulkPrinter(
-            "issued", by: "evidence", of: ready.count, isJSON: signing.node.json)
-        try await signer.mint(ready, channel: .cli) { entry, result in
-            if case .refused(let reason) = result, reason.code == .approvalMissing { return }
-            printer.show(entry, result)
+        let printer: BulkPrinter = .init(
+            "issued", by: "evidence",
+            words: ["held": "waiting for a review", "waiting": "waiting for an approval"],
+            isJSON: signing.json)
+        var waiting: Int = 0
+        try await carryOut(set: .metering, by: signer(), printing: printer) { set, printer in
+            let signer: Signer = set.signer
+            let (ready, held) = try await signer.client.readingsToMint(of: signer.account)
+            printer.total = ready.count
+            try await set.mint(ready, channel: .cli) { entry, result in
+                if case .refused(let reason) = result, reason.code == .approvalMissing { return }
+                printer.show(entry, result)
+            }
+            // An accepted mint can leave rows waiting too.
+            waiting = try await signer.client.readingsToMint(of: signer.account).ready
+                .count { $0.waitingRows != nil }
+            printer.count("held", held)
+            if waiting > 0 { printer.count("waiting", waiting) }
         }
-        // An accepted mint can leave rows waiting too.
-        let waiting: Int = try await signer.client.readingsToMint(of: signer.account).ready
-            .count { $0.waitingRows != nil }
-        printer.count("held", held)
-        if waiting > 0 { printer.count("waiting", waiting) }
-        try printer.finish(["held": "waiting for a review", "waiting": "waiting for an approval"])
         if waiting > 0, !signing.node.json { try await noteWaysOn() }
     }
 

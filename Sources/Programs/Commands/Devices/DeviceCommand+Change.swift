@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Intake
+import Ledger
 import LedgerSchema
 import Localization
 import Primitives
@@ -8,7 +9,7 @@ import Wire
 import Workflows
 
 extension DeviceCommand {
-    struct Update: AsyncParsableCommand {
+    struct Update: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "update",
             abstract: "Change a device from a given time.",
@@ -21,6 +22,7 @@ extension DeviceCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The device.") var id: DeviceID
         @OptionGroup var changes: DeviceChanges
         @Option(
@@ -37,24 +39,26 @@ extension DeviceCommand {
                 throw ValidationError("name a change, such as --capacity-kw 30")
             }
             let start = try effective.map { try zone.timestamp($0, "--effective") }
-            let action = try await DeviceEditor.revision(
-                of: id, from: start, signing.client, changes.applied)
-            if let warning = try await DeviceEditor.warning(
-                beforeChanging: id, signing.client, { $0 = action.details })
-            {
-                try Question.show("\(warning)", isAnswered: false)
+            let done: FinishedOperation<Void> = try await signing.withSigner(
+                acceptsDoubts: acceptDoubts
+            ) { signer in
+                try await carryOut(.devices, by: signer, confirm: Question.show) { plan in
+                    let action = try await DeviceEditor.revision(
+                        of: id, from: start, signer.client, changes.applied)
+                    plan.consequences = try await DeviceEditor.warning(
+                        beforeChanging: id, signer.client, { $0 = action.details })
+                    plan.add(.updateDevice(action))
+                }
             }
-            let receipt: FinalReceipt = try await signing.submit(
-                .updateDevice(action), acceptsDoubts: acceptDoubts)
-            let sentence: String = receipt.sentence { (event: V1.DeviceChanged) in
+            await signing.report(done) { (event: V1.DeviceChanged) in
                 "\(id) changes from \(event.effective)"
             }
-            signing.report(receipt, sentence)
         }
     }
 
     struct Close: ActionCommand {
         static let action = DeviceActions.close
+        static let roles: KeyRoles = .devices
         static let configuration = CommandConfiguration(
             commandName: "close",
             abstract: "Close a device permanently: later readings are refused.",
@@ -63,15 +67,18 @@ extension DeviceCommand {
                 --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
         @OptionGroup var zone: TimeZoneOption
         @OptionGroup var question: Question
 
         func run() async throws {
             let action = try filledAction(in: zone)
-            try question.ask(
-                "\(DeviceID(action.device)) will be closed permanently.", mustBeAnswered: false)
-            try await submit(action)
+            try await submit(action, confirm: question.askAtTerminal) { plan in
+                plan.consequences = Phrase(
+                    verbatim: "\(DeviceID(action.device)) will be closed permanently.")
+                return ""
+            }
         }
 
         func sentence(_ action: ProtoCloseDevice, _ receipt: FinalReceipt) -> String {

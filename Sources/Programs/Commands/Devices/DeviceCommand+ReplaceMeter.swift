@@ -1,12 +1,13 @@
 import ArgumentParser
 import Client
+import Ledger
 import Localization
 import Primitives
 import Wire
 import Workflows
 
 extension DeviceCommand {
-    struct ReplaceMeter: AsyncParsableCommand {
+    struct ReplaceMeter: OperationCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             commandName: "replace-meter",
             abstract: "Put a new meter on a device: its counter starts from a new baseline.",
@@ -18,6 +19,7 @@ extension DeviceCommand {
                 --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The device.") var id: DeviceID
         @Option(help: "Serial number of the new meter; only its hash goes on the chain.")
         var meter: String?
@@ -37,14 +39,17 @@ extension DeviceCommand {
             action.device = id.rawValue
             if let meter { action.meterHash = try DeviceArguments.meterHash(meter) }
             if let meterKey { action.meterKey = try meterKey.bytes("--meter-key") }
-            let warning: Phrase? = try await DeviceEditor.warning(
-                beforeChanging: id, signing.client
-            ) {
-                $0.meterHash = action.meterHash
-                $0.meterKey = action.meterKey
+            let done: FinishedOperation<Void> = try await carryOut(.devices, confirm: Question.show)
+            { plan in
+                plan.consequences = try await DeviceEditor.warning(
+                    beforeChanging: id, signing.client
+                ) {
+                    $0.meterHash = action.meterHash
+                    $0.meterKey = action.meterKey
+                }
+                plan.add(.handOverMeter(action))
             }
-            if let warning { try Question.show("\(warning)", isAnswered: false) }
-            try await signing.submit(.handOverMeter(action)) { (event: V1.DeviceChanged) in
+            await signing.report(done) { (event: V1.DeviceChanged) in
                 "\(id) has a new meter from \(event.effective)"
             }
         }
@@ -55,8 +60,8 @@ extension DeviceCommand {
             }
             let action: ProtoReplaceMeter = try DeviceEditor.attestedMeter(
                 of: id, hash: DeviceArguments.meterHash(meter), at: time, firstWattHours: firstWh)
-            try await signing.submit(
-                .replaceMeter(action), saying: "\(id) has a new meter from \(time)")
+            try await record(
+                .replaceMeter(action), .devices, saying: "\(id) has a new meter from \(time)")
         }
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Intake
+import Ledger
 import Localization
 import Primitives
 import Wire
@@ -8,7 +9,7 @@ import Workflows
 
 /// A sale takes a step by each party, so that nobody shares a key (L32).
 extension DeviceCommand {
-    struct Sell: AsyncParsableCommand {
+    struct Sell: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "sell",
             abstract: "Close a device that you have sold, and name its buyer.",
@@ -20,6 +21,7 @@ extension DeviceCommand {
                 """)
 
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The device.") var id: DeviceID
         @Option(help: "The buyer's account.") var to: AccountID
         @Option(help: "Date or time in UTC, not in the future; now if omitted.")
@@ -29,21 +31,26 @@ extension DeviceCommand {
         func run() async throws {
             let action: ProtoCloseDevice = DeviceEditor.sale(
                 of: id, to: to, from: effective?.timestamp)
-            let buyer = try await signing.client.get(.account(to)).name
-            let warning: Phrase? = try await DeviceEditor.warning(
-                beforeSelling: signing.client.get(.device(id)), signing.client)
-            try question.show(
-                "\(id) is closed permanently, and its later energy belongs to \(buyer). "
-                    + "Reservations do not pass to the buyer."
-                    + (warning.map { " \($0)" } ?? ""))
-            try await signing.submit(.closeDevice(action)) { (event: V1.DeviceChanged) in
+            let done: FinishedOperation<Void> = try await carryOut(.devices, confirm: question.show)
+            { plan in
+                let buyer = try await signing.client.get(.account(to)).name
+                let warning: Phrase? = try await DeviceEditor.warning(
+                    beforeSelling: signing.client.get(.device(id)), signing.client)
+                plan.consequences = Phrase(
+                    verbatim:
+                        "\(id) is closed permanently, and its later energy belongs to \(buyer). "
+                        + "Reservations do not pass to the buyer."
+                        + (warning.map { " \($0)" } ?? ""))
+                plan.add(.closeDevice(action))
+            }
+            await signing.report(done) { (event: V1.DeviceChanged) in
                 "\(id) is sold to \(to) from \(event.effective), without its reservations; "
                     + "the buyer runs drec device take-over \(id)"
             }
         }
     }
 
-    struct TakeOver: AsyncParsableCommand {
+    struct TakeOver: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "take-over",
             abstract: "Register the successor of a device that was sold to you.",
@@ -55,6 +62,7 @@ extension DeviceCommand {
                 """)
 
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The seller's device.") var id: DeviceID
         @Option(help: "Your own id of the device; the seller's number, such as D5, if omitted.")
         var externalId: String?
@@ -66,21 +74,26 @@ extension DeviceCommand {
             guard let name = ExternalID(written: externalId ?? "\(id)") else {
                 throw ValidationError("--external-id: that is not a valid id of a device")
             }
-            let sold = try await signing.client.get(.device(id))
-            let action: ProtoRegisterDevices = try await DeviceEditor.succession(
-                of: sold, named: name, by: signing.signer())
-            let warning: Phrase? = try await DeviceEditor.warning(
-                beforeSelling: sold, signing.client)
-            if let warning { try question.show("\(warning)") }
-            let receipt: FinalReceipt = try await signing.submit(
-                .registerDevices(action), acceptsDoubts: acceptDoubts)
-            let sentence: String = receipt.sentence { (event: V1.DevicesRegistered) in
+            let done: FinishedOperation<Bool> = try await signing.withSigner(
+                acceptsDoubts: acceptDoubts
+            ) { signer in
+                try await carryOut(.devices, by: signer, confirm: question.show) { plan in
+                    let sold: V1.Device = try await signer.client.get(.device(id))
+                    plan.add(
+                        .registerDevices(
+                            try await DeviceEditor.succession(of: sold, named: name, by: signer)))
+                    plan.consequences = try await DeviceEditor.warning(
+                        beforeSelling: sold, signer.client)
+                    return plan.consequences != nil
+                }
+            }
+            let time: Timestamp = try await signing.client.get(.device(id)).effective
+            await signing.report(done) { (event: V1.DevicesRegistered) in
                 let next: String =
                     "; send its papers with drec document send --devices \(event.first)"
-                return "\(event.first) (\(name)) takes over from \(id) at \(sold.effective), "
-                    + "without its reservations" + (warning == nil ? "" : next)
+                return "\(event.first) (\(name)) takes over from \(id) at \(time), "
+                    + "without its reservations" + (done.value == true ? next : "")
             }
-            signing.report(receipt, sentence)
         }
     }
 }

@@ -5,7 +5,7 @@ import Primitives
 import Wire
 
 extension YieldCommand {
-    struct Import: AsyncParsableCommand {
+    struct Import: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "import",
             abstract: "Set the yields of all countries in a table, as the initiative.",
@@ -16,6 +16,7 @@ extension YieldCommand {
                 Example: drec yield import Genesis/yields.csv --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The table.") var file: String
         @Option(help: .effective) var effective: Moment?
 
@@ -26,25 +27,28 @@ extension YieldCommand {
                 throw ClientFailure.refused("\(file), \(row.country): \(field) is out of bounds")
             }
             let signer = try signing.signer()
-            let latest = try await signer.client.latestYields()
-            let isShared: Bool = try await signer.client.parametersInForce().sharedControl > 0
-            let proposed: Set<String> = try await isShared ? proposedCountries(signer) : []
-            let changes = table.filter {
-                latest["\($0.country)"] != $0.value && !proposed.contains("\($0.country)")
-            }.map { row in
-                var action = ProtoSetYield()
-                action.country = row.country.description
-                action.effective = effective?.timestamp.rawValue ?? 0
-                action.yield = row.value
-                return ProtoTransactionBody.OneOf_Action.setYield(action)
+            var isShared: Bool = false
+            let (receipts, refusals) = try await carryOut(each: .admin, files: [.ofTable(at: file)])
+            {
+                let latest = try await signer.client.latestYields()
+                isShared = try await signer.client.parametersInForce().sharedControl > 0
+                let proposed: Set<String> = try await isShared ? proposedCountries(signer) : []
+                return table.filter {
+                    latest["\($0.country)"] != $0.value && !proposed.contains("\($0.country)")
+                }.map { row in
+                    var action = ProtoSetYield()
+                    action.country = row.country.description
+                    action.effective = effective?.timestamp.rawValue ?? 0
+                    action.yield = row.value
+                    return .setYield(action)
+                }
             }
-            if isShared, try await signer.client.first(.openProposals) != nil {
-                // Another member may have proposed some of them, which would end a batch.
-                for change in changes { _ = try await signer.submit(change) }
-            } else {
-                try await signer.submit(all: changes, channel: .cli)
+            if !refusals.isEmpty, !receipts.isEmpty {
+                Output.note("\(receipts.count) recorded, \(refusals.count) refused")
             }
-            let (set, same) = (UInt64(changes.count), UInt64(table.count - changes.count))
+            try requireNone(refusals.prefix(1).map(\.1))
+            isShared = isShared || receipts.contains { $0.proposal != nil }
+            let (set, same) = (UInt64(receipts.count), UInt64(table.count - receipts.count))
             let done: String = isShared ? "proposed" : "set"
             signing.node.answer(
                 .object([done: .unsigned(set), "unchanged": .unsigned(same)]),

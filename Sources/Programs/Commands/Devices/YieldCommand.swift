@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Ledger
+import Localization
 import Primitives
 import Wire
 import Workflows
@@ -11,7 +12,7 @@ struct YieldCommand: AsyncParsableCommand {
         abstract: "List countries' solar yields and, as the initiative, set them.",
         subcommands: [Change.self, Import.self, List.self])
 
-    struct Change: AsyncParsableCommand {
+    struct Change: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
             abstract: "Set a country's yield from a given time, as the initiative.",
@@ -23,6 +24,7 @@ struct YieldCommand: AsyncParsableCommand {
                 --effective 2027-01-01 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Country code or name, such as KEN or Kenya.") var country: CountryCode
         @Argument(help: "kWh per kWp a year.") var kwhPerKwp: UInt64
         @Option(help: "Where the figure comes from.") var source: String
@@ -38,13 +40,18 @@ struct YieldCommand: AsyncParsableCommand {
             let request: YieldRequest = YieldRequest(
                 country: country, kilowattHours: kwhPerKwp, source: source,
                 effective: effective?.timestamp, monthFactors: try monthFactors())
-            let preview: YieldRequest.Preview = try await request.preview(signing.client)
-            if preview.discardsMonthFactors {
-                Output.note(
-                    "drec: this discards the month factors of \(country). To keep them, set the "
-                        + "yield again with --month-factors-ppm; drec yield list --json has them.")
+            let done: FinishedOperation<Void> = try await carryOut(.admin) { plan in
+                let preview: YieldRequest.Preview = try await request.preview(signing.client)
+                if preview.discardsMonthFactors {
+                    plan.consequences = Phrase(
+                        verbatim:
+                            "drec: this discards the month factors of \(country). To keep them, set the "
+                            + "yield again with --month-factors-ppm; drec yield list --json has them."
+                    )
+                }
+                plan.add(preview.action)
             }
-            try await signing.submit(preview.action) { (event: V1.GovernanceChanged) in
+            await signing.report(done) { (event: V1.GovernanceChanged) in
                 "\(country) \(kwhPerKwp) kWh per kWp a year from \(event.effective)"
             }
         }

@@ -58,7 +58,7 @@ extension ArgumentHelp {
 }
 
 extension SigningOptions {
-    /// Call it before proposing, so that a proposal is not left without its reason.
+    /// Older rules know no reasons.
     func check(reason: String?) async throws {
         guard let reason else { return }
         guard !reason.allSatisfy(\.isWhitespace), reason.utf8.count <= LedgerLimits.reasonBytes

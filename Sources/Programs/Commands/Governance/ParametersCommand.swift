@@ -3,6 +3,7 @@ import Client
 import Gateway
 import Ledger
 import LedgerSchema
+import Localization
 import Primitives
 import Wire
 import Workflows
@@ -39,7 +40,7 @@ struct ParametersCommand: AsyncParsableCommand {
         }
     }
 
-    struct Change: DescribedCommand {
+    struct Change: DescribedCommand, OperationCommand {
         static var described: [DescribedOption] {
             NetworkParameter.all.map {
                 DescribedOption(name: $0.option, help: $0.help, form: .number)
@@ -55,6 +56,7 @@ struct ParametersCommand: AsyncParsableCommand {
                 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
         @Option(help: .effective) var effective: Moment?
         @Flag(
@@ -76,6 +78,27 @@ struct ParametersCommand: AsyncParsableCommand {
             guard production || !given.numbers.isEmpty else {
                 throw ValidationError("name a parameter, such as --day-factor-ppm 1600000")
             }
+            let signer: Signer = try signing.signer()
+            let done: FinishedOperation<Planned> = try await carryOut(
+                .admin, by: signer, confirm: question.show
+            ) { try await plan($0, signer) }
+            let named: [String] = NetworkParameter.all.compactMap { parameter in
+                given.numbers[parameter.option].map {
+                    "\(Choice.hyphenated(parameter.option)) \($0)"
+                }
+            }
+            try await signing.report(proposed: done) { receipt in
+                receipt.sentence { (event: V1.GovernanceChanged) in
+                    "from \(event.effective): "
+                        + (done.value?.changes ?? named).joined(separator: ", ")
+                }
+            }
+            done.value?.notes.forEach(Output.note)
+        }
+
+        private typealias Planned = (changes: [String], notes: [String])
+
+        private func plan(_ plan: Plan, _ signer: Signer) async throws -> Planned {
             try await signing.check(reason: reason)
             if let rules, !force {
                 try await ParametersCommand.requireProgram(knowing: rules, signing.client)
@@ -91,7 +114,8 @@ struct ParametersCommand: AsyncParsableCommand {
                         + "these off again. Cancel it with drec pending cancel and set it again "
                         + "afterwards, or give an --effective time after it")
             }
-            if rules != nil, !Rules(before).keepsPlacesOfEvidence { try await listHoles() }
+            var lines: [String] = []
+            if rules != nil, !Rules(before).keepsPlacesOfEvidence { lines = try await holes() }
             action.parameters = try await production ? forProduction(before) : before
             var changes: [String] = []
             for parameter in NetworkParameter.all {
@@ -103,34 +127,41 @@ struct ParametersCommand: AsyncParsableCommand {
                 changes.append("\(Choice.hyphenated(parameter.option)) \(old) → \(new)")
             }
             action.effective = effective?.timestamp.rawValue ?? 0
-            if action.parameters.sharedControl > before.sharedControl { try await listDecisions() }
-            try await signing.submit(.setParameters(action), reason: reason) {
-                (event: V1.GovernanceChanged) in
-                "from \(event.effective): \(changes.joined(separator: ", "))"
+            if action.parameters.sharedControl > before.sharedControl {
+                lines += try await decisions()
             }
-            warn(of: action.parameters, replacing: before)
-            if production {
-                Output.note(
-                    "approvals are required from \(Timestamp(action.parameters.approvalsFrom))")
+            if !lines.isEmpty {
+                plan.consequences = Phrase(verbatim: lines.joined(separator: "\n"))
             }
-            if production, action.parameters.sharedControl == 0 {
-                Output.note(
-                    "shared control stays off, since one account holds a quorum of the seats")
+            if reason == nil {
+                plan.add(.setParameters(action))
+            } else {
+                try await signer.propose(.setParameters(action), reason: reason, in: plan)
             }
-            if later != nil {
-                Output.note("note: a pending change will replace this one later")
-            }
+            let replaced: [String] =
+                later == nil ? [] : ["note: a pending change will replace this one later"]
+            return (changes, notes(on: action.parameters, replacing: before) + replaced)
         }
 
-        private func warn(of parameters: ProtoParameters, replacing before: ProtoParameters) {
+        private func notes(on parameters: ProtoParameters, replacing before: ProtoParameters)
+            -> [String]
+        {
             let time: Timestamp = effective?.timestamp ?? WallClock.command.now
             let known: [WeakSetting] = WeakSetting.all(in: before, at: time)
+            var notes: [String] = []
             for setting in WeakSetting.all(in: parameters, at: time) where !known.contains(setting)
             {
                 let consequence: String =
                     setting.makesTrial ? ", which makes this a trial network" : ""
-                Output.note("unsafe: \(setting.problem)\(consequence)")
+                notes.append("unsafe: \(setting.problem)\(consequence)")
             }
+            guard production else { return notes }
+            notes.append("approvals are required from \(Timestamp(parameters.approvalsFrom))")
+            if parameters.sharedControl == 0 {
+                notes.append(
+                    "shared control stays off, since one account holds a quorum of the seats")
+            }
+            return notes
         }
 
         private func forProduction(_ before: ProtoParameters) async throws -> ProtoParameters {
@@ -146,10 +177,10 @@ struct ParametersCommand: AsyncParsableCommand {
         }
 
         /// Shared control leaves the initiative's earlier decisions in force.
-        private func listDecisions() async throws {
+        private func decisions() async throws -> [String] {
             let client: NodeClient = signing.client
-            for account in try await client.all(.accounts(status: .suspended)) {
-                Output.note("suspended  \(account.id)  \(account.name)")
+            var lines: [String] = try await client.all(.accounts(status: .suspended)).map {
+                "suspended  \($0.id)  \($0.name)"
             }
             let entries: [V1.Transaction] = try await client.all(
                 .transactions(action: .suspendDevice))
@@ -157,24 +188,25 @@ struct ParametersCommand: AsyncParsableCommand {
                 entries.compactMap { $0.events.first(V1.SuspensionChanged.self)?.device })
             for (id, device) in try await client.devices(Array(devices)).sorted(by: { $0.0 < $1.0 })
             where device.suspension != nil {
-                Output.note("suspended  \(id)")
+                lines.append("suspended  \(id)")
             }
-            try await PendingCommand.everything(client).lines.forEach(Output.note)
-            try question.show(
-                "Shared control cannot be undone. Suspensions and scheduled changes stay valid.")
+            lines += try await PendingCommand.everything(client).lines
+            return lines + [
+                "Shared control cannot be undone. Suspensions and scheduled changes stay valid."
+            ]
         }
 
-        private func listHoles() async throws {
+        private func holes() async throws -> [String] {
             let lines = try await FrozenSeries.lines(signing.client)
-            guard !lines.isEmpty else { return }
-            lines.forEach(Output.note)
-            try question.show(
+            guard !lines.isEmpty else { return [] }
+            return lines + [
                 "These holes have no owner under the new rules. After the switch, issue the "
-                    + "waiting entries first, so that no other energy fills them.")
+                    + "waiting entries first, so that no other energy fills them."
+            ]
         }
     }
 
-    struct Policy: DescribedCommand {
+    struct Policy: DescribedCommand, OperationCommand {
         static var described: [DescribedOption] {
             PolicySetting.all.map { DescribedOption(name: $0.name, help: "\($0.label).") }
                 + [DescribedOption(name: "treasury", help: "The account that gets the other fees.")]
@@ -188,11 +220,23 @@ struct ParametersCommand: AsyncParsableCommand {
                 --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
         @OptionGroup var question: Question
 
         func run() async throws {
-            guard !given.texts.isEmpty else { return try await show() }
+            guard !given.texts.isEmpty else {
+                try idempotency.refuse("without a setting")
+                return try await show()
+            }
+            let done: FinishedOperation<Void> = try await carryOut(
+                .admin, confirm: question.show, plan)
+            await signing.report(done) { (event: V1.RouteChanged) in
+                "in force from \(event.effective)"
+            }
+        }
+
+        private func plan(_ plan: Plan) async throws {
             let request: Power.Request
             do {
                 request = try await Power.policy.request({ given.texts[$0] }, signing.client)
@@ -203,10 +247,8 @@ struct ParametersCommand: AsyncParsableCommand {
                 "\($0.field.phrase): \($0.oldText ?? "") → \($0.newText)."
             }
             guard !changes.isEmpty else { throw ClientFailure.refused("these are the settings") }
-            try question.show(changes.joined(separator: " "))
-            try await signing.submit(request.action) { (event: V1.RouteChanged) in
-                "in force from \(event.effective)"
-            }
+            plan.consequences = Phrase(verbatim: changes.joined(separator: " "))
+            plan.add(request.action)
         }
 
         private func show() async throws {

@@ -1,11 +1,12 @@
 import ArgumentParser
 import Client
+import Ledger
 import Primitives
 import Wire
 import Workflows
 
 extension PendingCommand {
-    struct Reject: AsyncParsableCommand {
+    struct Reject: OperationCommand {
         static let configuration: CommandConfiguration = .init(
             commandName: "reject",
             abstract: "Vote no on a proposal or a change of the authorities.",
@@ -16,24 +17,26 @@ extension PendingCommand {
                 --account A3
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Its number, as pending list shows it.") var proposal: LogIndex
         @Option(help: .proposalReason) var reason: String?
 
         func run() async throws {
-            guard
-                try await signing.client.find(.authorityChange(proposal.rawValue))?.status
-                    != .approved
-            else {
-                throw ClientFailure.refused(
-                    "a quorum has approved \(proposal): to stop it, run drec pending cancel")
+            let done: FinishedOperation<Void> = try await carryOut(.admin) { plan in
+                guard
+                    try await signing.client.find(.authorityChange(proposal.rawValue))?.status
+                        != .approved
+                else {
+                    throw ClientFailure.refused(
+                        "a quorum has approved \(proposal): to stop it, run drec pending cancel")
+                }
+                plan.add(Administration.comment(on: proposal, reason ?? "", against: true).action)
             }
-            try await signing.submit(
-                Administration.comment(on: proposal, reason ?? "", against: true).action,
-                saying: "you vote no on \(proposal)")
+            await signing.report(done) { _ in "you vote no on \(proposal)" }
         }
     }
 
-    struct Explain: AsyncParsableCommand {
+    struct Explain: OperationCommand {
         static let configuration: CommandConfiguration = .init(
             commandName: "explain", abstract: "Give your reason for a proposal.",
             discussion: """
@@ -43,12 +46,13 @@ extension PendingCommand {
                 --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Its number, as pending list shows it.") var proposal: LogIndex
         @Option(help: .proposalReason) var reason: String
 
         func run() async throws {
-            try await signing.submit(
-                Administration.comment(on: proposal, reason).action,
+            try await record(
+                Administration.comment(on: proposal, reason).action, .admin,
                 saying: "your reason for \(proposal) is recorded")
         }
     }

@@ -56,12 +56,46 @@ struct PendingCommand: AsyncParsableCommand {
         return (members, lines)
     }
 
-    /// Checks all of them and shows what they change, before the first is signed.
+    /// - Parameter numbers: a repetition skips it.
     static func approve(
+        by command: some OperationCommand, _ question: Question, force: Bool,
+        numbers: () async throws -> [UInt64]
+    ) async throws {
+        let signing: SigningOptions = command.signing
+        var approvals: [AuthorityApproval] = []
+        let (receipts, refusals) = try await command.carryOut(each: .admin) {
+            approvals = try await confirmed(numbers(), signing, question, force: force)
+            return approvals.map(\.action)
+        }
+        for receipt in receipts {
+            let state: Phrase? = receipt.events.first(V1.ProposalChanged.self)?
+                .phrase(at: WallClock.command.now)
+            signing.report(
+                receipt, state?.description ?? receipt.sentence(AuthorityCommand.progress))
+        }
+        var reasons: [FailureReason] = []
+        for (index, reason) in refusals {
+            let proposal: V1.Proposal? = approvals[index].proposal
+            // An earlier one of these may have had the same subject.
+            if index > 0, let number = proposal?.entry,
+                try await signing.client.find(.proposal(number))?.status == .lapsed
+            {
+                Output.note("\(number) has lapsed meanwhile: propose it again if you still want it")
+            } else if let proposal, reason.code == .tooSoon {
+                // The refusal's usual advice is to choose a later time, which an approver cannot.
+                reasons.append(
+                    FailureReason(Phrase("Voting opens {time} (UTC).", ["time": proposal.opens])))
+            } else {
+                reasons.append(reason)
+            }
+        }
+        try command.requireNone(reasons)
+    }
+
+    /// Checks all of them and shows what they change, before the first is signed.
+    private static func confirmed(
         _ numbers: [UInt64], _ signing: SigningOptions, _ question: Question, force: Bool
-    )
-        async throws
-    {
+    ) async throws -> [AuthorityApproval] {
         var approvals: [AuthorityApproval] = []
         for number in numbers {
             approvals.append(try await AuthorityApproval(of: number, signing.client))
@@ -76,36 +110,10 @@ struct PendingCommand: AsyncParsableCommand {
         try membership.outlook(approving: approvals.compactMap(\.change))?.requireQuorum(
             unlessForced: force)
         try question.ask("You approve \(ballots.count.counted("proposal")).", mustBeAnswered: true)
-        for (index, approval) in approvals.enumerated() {
-            // An earlier one of these may have had the same subject.
-            if index > 0, let number = approval.proposal?.entry,
-                try await signing.client.find(.proposal(number))?.status == .lapsed
-            {
-                Output.note("\(number) has lapsed meanwhile: propose it again if you still want it")
-                continue
-            }
-            let receipt: FinalReceipt = try await submit(approval, signing)
-            let state: Phrase? = receipt.events.first(V1.ProposalChanged.self)?
-                .phrase(at: WallClock.command.now)
-            signing.report(
-                receipt, state?.description ?? receipt.sentence(AuthorityCommand.progress))
-        }
+        return approvals
     }
 
-    private static func submit(_ approval: AuthorityApproval, _ signing: SigningOptions)
-        async throws -> FinalReceipt
-    {
-        do {
-            return try await signing.submit(approval.action)
-        } catch ClientFailure.refused(let reason) where reason.code == .tooSoon {
-            // The refusal's usual advice is to choose a later time, which an approver cannot.
-            guard let proposal = approval.proposal else { throw ClientFailure.refused(reason) }
-            throw ClientFailure.refused(
-                Phrase("Voting opens {time} (UTC).", ["time": proposal.opens]))
-        }
-    }
-
-    struct Approve: AsyncParsableCommand {
+    struct Approve: OperationCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
             commandName: "approve",
             abstract: "Approve proposals or changes of the authorities, as a member.",
@@ -117,11 +125,16 @@ struct PendingCommand: AsyncParsableCommand {
                 Example: drec pending approve '#57' 60..268 --key member.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Numbers or ranges, as pending list shows them.") var proposals: [String]
         @OptionGroup var question: Question
         @Flag(help: .withoutQuorum) var force: Bool = false
 
         func run() async throws {
+            try await PendingCommand.approve(by: self, question, force: force, numbers: chosen)
+        }
+
+        private func chosen() async throws -> [UInt64] {
             var numbers: [UInt64] = []
             for text in proposals.flatMap({ $0.split(separator: ",") }) {
                 numbers += try await self.numbers(in: String(text)).filter { !numbers.contains($0) }
@@ -131,7 +144,7 @@ struct PendingCommand: AsyncParsableCommand {
                     "none of these proposals awaits your approval; name a change of seats by itself"
                 )
             }
-            try await PendingCommand.approve(numbers, signing, question, force: force)
+            return numbers
         }
 
         private func numbers(in text: String) async throws -> [UInt64] {
@@ -166,7 +179,7 @@ struct PendingCommand: AsyncParsableCommand {
         }
     }
 
-    struct Cancel: AsyncParsableCommand {
+    struct Cancel: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel",
             abstract: "Withdraw your proposal, or cancel a scheduled change.",
@@ -177,6 +190,7 @@ struct PendingCommand: AsyncParsableCommand {
                 --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "A proposal's number, parameters, or the country whose yield it is.")
         var what: String
         @Option(help: "When a scheduled change would take effect, as it was set.")
@@ -184,8 +198,8 @@ struct PendingCommand: AsyncParsableCommand {
 
         func run() async throws {
             if let number = LogIndex(argument: what), effective == nil {
-                return try await signing.submit(
-                    .withdrawAuthorityChange(.with { $0.change = number.rawValue }),
+                return try await record(
+                    .withdrawAuthorityChange(.with { $0.change = number.rawValue }), .admin,
                     saying: "\(number) is withdrawn")
             }
             guard let effective else {
@@ -200,8 +214,8 @@ struct PendingCommand: AsyncParsableCommand {
                 }
                 action.country = country.description
             }
-            try await signing.submit(
-                .cancelPending(action),
+            try await record(
+                .cancelPending(action), .admin,
                 saying: "the change of \(what) from \(effective) is cancelled")
         }
     }

@@ -8,7 +8,7 @@ import Wire
 import Workflows
 
 extension OfferCommand {
-    struct SellAll: AsyncParsableCommand {
+    struct SellAll: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "sell-all",
             abstract: "Offer all your registry certificates of a programme at one price.",
@@ -20,6 +20,7 @@ extension OfferCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64
         @Option(help: "EDM for 1 MWh.") var price: UnitsArgument
         @OptionGroup var end: PeriodEnd
@@ -28,9 +29,7 @@ extension OfferCommand {
 
         func validate() throws {
             guard price.micro > 0 else { throw ValidationError("--price must be above 0") }
-            guard try until() > WallClock.command.now else {
-                throw ValidationError("--through or --until must be in the future")
-            }
+            _ = try until()
         }
 
         private func until() throws -> Timestamp {
@@ -39,7 +38,16 @@ extension OfferCommand {
         }
 
         func run() async throws {
-            let signer = try await signing.signer().forManyTransactions()
+            try await carryOut(
+                set: .trading, printing: BulkPrinter("offered", by: "eacs", isJSON: signing.json),
+                offer)
+        }
+
+        private func offer(_ set: SetOperation, _ printer: inout BulkPrinter) async throws {
+            guard try until() > WallClock.command.now else {
+                throw ValidationError("--through or --until must be in the future")
+            }
+            let signer: Signer = set.signer
             let checked: CheckedOffers = try await check(offerable(signer), signer)
             let offers: [(range: DRECRange, offer: ProtoOffer)] = checked.valid
             if !offers.isEmpty {
@@ -53,17 +61,14 @@ extension OfferCommand {
                     "You have no certificates that the registry has issued and that are not on "
                         + "offer yet.")
             }
-            var printer = BulkPrinter(
-                "offered", by: "eacs", of: offers.count + checked.refused.count,
-                isJSON: signing.node.json)
+            printer.total = offers.count + checked.refused.count
             for (name, reason) in checked.refused {
                 printer.show(.string(name), called: name, .refused(reason))
             }
-            try await signer.submit(
+            try await set.submit(
                 each: offers.map { ($0.range.shortName, .init(action: .offer($0.offer))) },
                 channel: .cli
             ) { printer.show(.string($0), called: $0, $1) }
-            try printer.finish()
         }
 
         private struct CheckedOffers {

@@ -37,6 +37,7 @@ struct OfferCommand: AsyncParsableCommand {
 
     struct Sell: ActionCommand {
         static let action = MarketActions.offer
+        static let roles: KeyRoles = .trading
         static let configuration = CommandConfiguration(
             commandName: "sell",
             abstract: "Offer certificates.",
@@ -48,16 +49,19 @@ struct OfferCommand: AsyncParsableCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
         @OptionGroup var question: Question
 
         func run() async throws {
             let action = try filledAction()
-            guard let range = DRECRange(action.range) else { return try await submit(action) }
-            let preview = try await signing.trading().preview(action, typed: typedSubject)
-            if let band = preview.band { Output.note("\(band)") }
-            try question.show("You offer \(range): \(preview.terms).")
-            try await submit(action, remark: "; \(preview.terms)")
+            try await submit(action, confirm: question.show) { plan in
+                guard let range = DRECRange(action.range) else { return "" }
+                let preview = try await signing.trading().preview(action, typed: typedSubject)
+                plan.consequences = Phrase(
+                    verbatim: "You offer \(range): \(preview.terms).", after: preview.band)
+                return "; \(preview.terms)"
+            }
         }
 
         func sentence(_ action: ProtoOffer, _ receipt: FinalReceipt) -> String {
@@ -67,6 +71,7 @@ struct OfferCommand: AsyncParsableCommand {
 
     struct Extend: ActionCommand {
         static let action = MarketActions.extend
+        static let roles: KeyRoles = .trading
         static let configuration = CommandConfiguration(
             commandName: "extend",
             abstract: "Extend one of your offers, even an expired one.",
@@ -77,12 +82,15 @@ struct OfferCommand: AsyncParsableCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
 
         func run() async throws {
             let action = try filledAction()
-            try await signing.trading().check(action)
-            try await submit(action)
+            try await submit(action) { _ in
+                try await signing.trading().check(action)
+                return ""
+            }
         }
 
         func sentence(_ action: ProtoExtendOffer, _ receipt: FinalReceipt) -> String {
@@ -99,22 +107,28 @@ struct OfferCommand: AsyncParsableCommand {
                 Example: drec offer reduce 123 --quantity 2MWh --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws { try await submit(actionInUnits()) }
-
-        func sentence(_ action: ProtoReduceOffer, _ receipt: FinalReceipt) -> String {
-            "\(action.units) withdrawn from offer #\(action.offer)"
+        func run() async throws {
+            let done: FinishedOperation<Plan.Step> = try await carryOut(.trading) {
+                $0.add(.reduceOffer(try await actionInUnits()))
+            }
+            guard case .reduceOffer(let action) = done.receipts.last?.action else { return }
+            await signing.report(done) { _ in "\(action.units) withdrawn from offer \(action.offer)"
+            }
         }
     }
 
     struct Withdraw: ActionCommand {
         static let action = MarketActions.withdraw
+        static let roles: KeyRoles = .trading
         static let configuration = CommandConfiguration(
             commandName: "withdraw",
             abstract: "End one of your offers.",
             discussion: "Example: drec offer withdraw 123 --key developer.key --account A2")
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
 
         func sentence(_ action: ProtoWithdrawOffer, _ receipt: FinalReceipt) -> String {
@@ -132,29 +146,34 @@ struct OfferCommand: AsyncParsableCommand {
                 --key buyer.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
         @OptionGroup var question: Question
 
         func run() async throws {
-            let action = try await actionInUnits()
-            // Without a quote the ledger refuses the purchase, and gives the reason.
-            guard let preview = try await signing.trading().preview(action) else {
-                return try await submit(action)
+            let done: FinishedOperation<String> = try await carryOut(
+                .trading, confirm: question.show, plan)
+            await signing.report(done) { (sold: V1.Sold) in
+                "\(sold.range) for \(sold.gross) EDM and a fee of \(sold.buyerFee)"
+                    + (done.value ?? "")
             }
+        }
+
+        /// - Returns: a remark on the terms.
+        private func plan(_ plan: Plan) async throws -> String {
+            let action = try await actionInUnits()
+            plan.add(.buy(action))
+            // Without a quote the ledger refuses the purchase, and gives the reason.
+            guard let preview = try await signing.trading().preview(action) else { return "" }
             let (offer, quote) = (preview.offer, preview.quote)
             let unit = offer.unit == .eac ? "MWh" : "kWh"
             let terms =
                 "\(action.units) \(unit) at \(offer.price) EDM per \(unit), "
                 + "\(quote.total) EDM in all"
-            if let band = preview.band { Output.note("\(band)") }
-            try question.show("You buy from \(offer.seller): \(terms), including the fee.")
-            try await submit(action, remark: "; \(terms)")
-        }
-
-        func sentence(_ action: ProtoBuy, _ receipt: FinalReceipt) -> String {
-            receipt.sentence { (sold: V1.Sold) in
-                "\(sold.range) for \(sold.gross) EDM and a fee of \(sold.buyerFee)"
-            }
+            plan.consequences = Phrase(
+                verbatim: "You buy from \(offer.seller): \(terms), including the fee.",
+                after: preview.band)
+            return "; \(terms)"
         }
     }
 }

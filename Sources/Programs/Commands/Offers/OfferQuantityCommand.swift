@@ -3,7 +3,7 @@ import Client
 import Primitives
 
 /// A command that acts on part of an offer. The ledger counts that part in the offer's unit.
-protocol OfferQuantityCommand: ActionCommand {}
+protocol OfferQuantityCommand: ActionOptionsCommand, OperationCommand {}
 
 extension OfferQuantityCommand {
     static var ownHelp: [String: String] {

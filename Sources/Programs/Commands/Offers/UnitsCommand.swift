@@ -27,21 +27,26 @@ struct UnitsCommand: AsyncParsableCommand {
 
     struct Send: ActionCommand {
         static let action = MarketActions.transfer
+        static let roles: KeyRoles = .trading
         static let subject: Int? = 1
         static let configuration = CommandConfiguration(
             commandName: "send",
             abstract: "Send units to another account.",
             discussion: "Example: drec units send 200 --to A3 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var given: DescribedOptions<Self>
         @OptionGroup var question: Question
 
         func run() async throws {
             let action = try filledAction()
-            let recipient = try await signing.trading().preview(action)
-            let name = recipient.legalName.map { " (\($0))" } ?? ""
-            try question.show("You send \(action.micro.millionth) EDM to \(recipient.id)\(name).")
-            try await submit(action)
+            try await submit(action, confirm: question.show) { plan in
+                let recipient = try await signing.trading().preview(action)
+                let name = recipient.legalName.map { " (\($0))" } ?? ""
+                plan.consequences = Phrase(
+                    verbatim: "You send \(action.micro.millionth) EDM to \(recipient.id)\(name).")
+                return ""
+            }
         }
 
         func sentence(_ action: ProtoTransferUnits, _ receipt: FinalReceipt) -> String {
@@ -49,7 +54,7 @@ struct UnitsCommand: AsyncParsableCommand {
         }
     }
 
-    struct Rate: AsyncParsableCommand {
+    struct Rate: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "rate",
             abstract: "Publish the value of 1 EDM in a currency, as the initiative.",
@@ -59,6 +64,7 @@ struct UnitsCommand: AsyncParsableCommand {
                 Example: drec units rate 0.85 USD --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The value of 1 EDM; 0 withdraws the rate.") var value: UnitsArgument
         @Argument(help: "The currency, such as USD.") var currency: String
 
@@ -73,11 +79,11 @@ struct UnitsCommand: AsyncParsableCommand {
                 value.micro > 0
                 ? "1 EDM is \(value.micro.millionth) \(known.code)"
                 : "EDM has no rate in \(known.code)"
-            try await signing.submit(.setRate(action), saying: sentence)
+            try await record(.setRate(action), .admin, saying: sentence)
         }
     }
 
-    struct Found: AsyncParsableCommand {
+    struct Found: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "create",
             abstract: "Create the supply of EDM, once, as the initiative.",
@@ -87,22 +93,25 @@ struct UnitsCommand: AsyncParsableCommand {
                 Example: drec units create 500000000 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "EDM, at most 500000000; there are never more.") var amount: UnitsArgument
         @OptionGroup var question: Question
 
         func run() async throws {
-            try question.ask(
-                "\(amount.micro.millionth) EDM are all that will ever exist.",
-                mustBeAnswered: true)
             var share = ProtoUnitShare()
             share.account = AccountID.initiative.rawValue
             share.micro = amount.micro
             var action = ProtoSetRoutePolicy()
-            action.policy = try await signing.client.policy(at: .maximum)
             action.units = [share]
-            signing.report(
-                try await signing.submit(.setRoutePolicy(action)),
-                "\(amount.micro.millionth) EDM exist")
+            let done: FinishedOperation<Void> = try await carryOut(
+                .admin, confirm: question.require
+            ) { plan in
+                action.policy = try await signing.client.policy(at: .maximum)
+                plan.consequences = Phrase(
+                    verbatim: "\(amount.micro.millionth) EDM are all that will ever exist.")
+                plan.add(.setRoutePolicy(action))
+            }
+            await signing.report(done) { _ in "\(amount.micro.millionth) EDM exist" }
         }
     }
 }

@@ -66,7 +66,7 @@ extension PoolCommand {
         }
     }
 
-    struct Assign: AsyncParsableCommand {
+    struct Assign: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "assign",
             abstract: "Let devices feed a facility's pool from a given day.",
@@ -78,6 +78,7 @@ extension PoolCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The pool; none for devices that leave their pool.") var id: PoolID?
         @Option(help: "The devices, such as D5..9,D12.") var devices: String
         @Option(help: "Start date, YYYY-MM-DD.") var from: LocalMoment
@@ -98,39 +99,48 @@ extension PoolCommand {
                     "--devices: the network has fewer than \(listed.count) devices")
             }
             let devices: [DeviceID] = Array(listed.devices)
-            if let id, try await signing.client.get(.project(id)).facility == nil {
-                throw ClientFailure.refused("\(id) has no facility: see drec pool open")
-            }
             guard devices.count <= LedgerLimits.devicesPerTransaction else {
                 return try await assign(many: devices, from: from)
             }
-            let action = ProtoAssignDevices(devices, to: id, from: from)
-            let receipt = try await signing.submit(.assignDevices(action), asking: question)
-            let count = UInt64(action.devices.count)
-            signing.report(
-                receipt,
-                Digits.count(count, "device feeds", "devices feed")
-                    + " \(id?.description ?? "no facility") from \(from)")
+            let done: FinishedOperation<Void> = try await confirmingDoubts(question) { signer in
+                try await carryOut(.devices, by: signer) { plan in
+                    try await requireFacility()
+                    plan.add(.assignDevices(ProtoAssignDevices(devices, to: id, from: from)))
+                }
+            }
+            await signing.report(done) { _ in
+                Digits.count(UInt64(devices.count), "device feeds", "devices feed")
+                    + " \(id?.description ?? "no facility") from \(from)"
+            }
+        }
+
+        private func requireFacility() async throws {
+            if let id, try await signing.client.get(.project(id)).facility == nil {
+                throw ClientFailure.refused("\(id) has no facility: see drec pool open")
+            }
         }
 
         private func assign(many devices: [DeviceID], from: Timestamp) async throws {
             var printer = BulkPrinter(
-                "assigned", by: "device", of: devices.count, isJSON: signing.node.json)
+                "assigned", by: "device", words: ["known": "already assigned"], isJSON: signing.json
+            )
+            printer.total = devices.count
             try await signing.withSigner(confirmed: question.yes) { signer in
-                try await signer.forManyTransactions().assign(
-                    [(id, devices)], from: from, channel: .cli
-                ) { device, result in
-                    let name = CanonicalJSON.string("\(device)")
-                    switch result {
-                    case .assigned(let entry):
-                        printer.show(name, as: "assigned", ["entry": .unsigned(entry.rawValue)])
-                    case .known: printer.show(name, as: "known")
-                    case .refused(let reason):
-                        printer.show(name, called: "\(device)", .refused(reason))
+                try await carryOut(set: .devices, by: signer, printing: printer) { set, printer in
+                    try await requireFacility()
+                    try await set.assign([(id, devices)], from: from, channel: .cli) {
+                        device, result in
+                        let name = CanonicalJSON.string("\(device)")
+                        switch result {
+                        case .assigned(let entry):
+                            printer.show(name, as: "assigned", ["entry": .unsigned(entry.rawValue)])
+                        case .known: printer.show(name, as: "known")
+                        case .refused(let reason):
+                            printer.show(name, called: "\(device)", .refused(reason))
+                        }
                     }
                 }
             }
-            try printer.finish(["known": "already assigned"])
         }
     }
 }

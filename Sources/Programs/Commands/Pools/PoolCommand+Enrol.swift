@@ -1,10 +1,11 @@
 import ArgumentParser
 import Client
 import Intake
+import Ledger
 import Primitives
 
 extension PoolCommand {
-    struct Enrol: AsyncParsableCommand {
+    struct Enrol: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "enrol",
             abstract: "Open pools for a table of facilities, and assign their devices.",
@@ -18,6 +19,7 @@ extension PoolCommand {
                 --from 2026-06-01 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The table, CSV or .xlsx.") var file: String
         @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64
         @Option(help: "ISO 3166-2, such as US-NJ, for rows that name none.") var region = ""
@@ -37,28 +39,33 @@ extension PoolCommand {
             enrolment.country = country
             enrolment.isAttested = attested
             var printer = BulkPrinter(
-                "enrolled", by: "line", of: enrolment.rows.count, isJSON: signing.node.json)
+                "enrolled", by: "line", words: ["known": "already enrolled"], isJSON: signing.json)
+            printer.total = enrolment.rows.count
             try await signing.withSigner(confirmed: question.yes) { signer in
-                try await enrolment.run(signer) { row, outcome in
-                    let (line, device) = (CanonicalJSON.integer(Int64(row.line)), row.device)
-                    switch outcome {
-                    case .enrolled(let project, let entry):
-                        printer.show(
-                            line, as: "enrolled",
-                            [
-                                "device": .string(device), "project": .string("\(project)"),
-                                "entry": .unsigned(entry.rawValue),
-                            ])
-                    case .known(let project):
-                        printer.show(
-                            line, as: "known",
-                            ["device": .string(device), "project": .string("\(project)")])
-                    case .refused(let reason):
-                        printer.show(line, called: "line \(row.line), \(device)", .refused(reason))
+                try await carryOut(
+                    set: .devices, files: [.ofTable(at: file)], by: signer, printing: printer
+                ) { set, printer in
+                    try await enrolment.run(in: set) { row, outcome in
+                        let (line, device) = (CanonicalJSON.integer(Int64(row.line)), row.device)
+                        switch outcome {
+                        case .enrolled(let project, let entry):
+                            printer.show(
+                                line, as: "enrolled",
+                                [
+                                    "device": .string(device), "project": .string("\(project)"),
+                                    "entry": .unsigned(entry.rawValue),
+                                ])
+                        case .known(let project):
+                            printer.show(
+                                line, as: "known",
+                                ["device": .string(device), "project": .string("\(project)")])
+                        case .refused(let reason):
+                            printer.show(
+                                line, called: "line \(row.line), \(device)", .refused(reason))
+                        }
                     }
                 }
             }
-            try printer.finish(["known": "already enrolled"])
         }
     }
 }

@@ -12,7 +12,7 @@ enum ProfileCommands<Subject: ProfileSubject> {
         [Commit.self, Upload.self, Show.self, Erase.self, Withdraw.self]
     }
 
-    struct Commit: AsyncParsableCommand {
+    struct Commit: OperationCommand {
         static var configuration: CommandConfiguration {
             CommandConfiguration(
                 commandName: "commit",
@@ -25,6 +25,7 @@ enum ProfileCommands<Subject: ProfileSubject> {
                     """)
         }
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var subject: Subject
         @Argument(help: "Fields, name=value.") var fields: [String]
         @Option(help: "New private file that keeps the profile with its salts.")
@@ -32,7 +33,7 @@ enum ProfileCommands<Subject: ProfileSubject> {
 
         func run() async throws {
             let profile = try Profile(arguments: fields, "FIELDS")
-            try await commit(profile, of: subject, keeping: save, signing)
+            try await commit(profile, of: subject, keeping: save, by: self)
         }
     }
 
@@ -129,7 +130,7 @@ enum ProfileCommands<Subject: ProfileSubject> {
         }
     }
 
-    struct Withdraw: AsyncParsableCommand {
+    struct Withdraw: OperationCommand {
         static var configuration: CommandConfiguration {
             CommandConfiguration(
                 commandName: "withdraw",
@@ -140,38 +141,55 @@ enum ProfileCommands<Subject: ProfileSubject> {
                     """)
         }
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @OptionGroup var subject: Subject
 
-        func run() async throws { try await commit(nil, of: subject, keeping: nil, signing) }
+        func run() async throws { try await commit(nil, of: subject, keeping: nil, by: self) }
     }
 
     /// Commits to a profile on the chain, then gives it to the node; nil withdraws the commitment.
     ///
     /// - Parameter file: where the profile with its salts is kept for good.
     private static func commit(
-        _ profile: Profile?, of subject: Subject, keeping file: String?, _ signing: SigningOptions
+        _ new: Profile?, of subject: Subject, keeping file: String?,
+        by command: some OperationCommand
     ) async throws {
-        let id = try subject.id(signing)
-        let signer = try signing.signer()
+        let id = try subject.id(command.signing)
+        let signer = try command.signing.signer()
         try await KeptProfiles.deliverEarlier(signer)
-        if let profile, let file {
+        let saved: Profile? = file.flatMap { new?.withSalts(savedIn: $0) }
+        let profile: Profile? = saved ?? new
+        if let profile, let file, saved == nil {
             try KeyFile.writePrivately(profile.json.canonicalBytes, to: file)
         }
         var action = ProtoCommitProfile()
         action.device = subject.device?.rawValue ?? 0
         if let profile { action.root = Data(profile.root.bytes) }
         try await KeptProfiles.keeping([profile].compactMap { $0 }, signer) { kept in
-            let receipt: FinalReceipt
+            let done: FinishedOperation<Plan.Step>
             do {
-                receipt = try await signing.submit(.commitProfile(action))
-            } catch ClientFailure.refused(let reason) {
-                if let file { try? FileManager.default.removeItem(atPath: file) }
-                throw ClientFailure.refused(reason)
+                done = try await command.carryOut([.admin, .devices], by: signer) {
+                    $0.add(.commitProfile(action))
+                }
+            } catch  where (error as? ClientFailure)?.isRefusal ?? (error is KeyOfOtherRequest) {
+                if let file, saved == nil { try? FileManager.default.removeItem(atPath: file) }
+                throw error
             }
-            if let profile { try await signer.client.upload([profile], file ?? kept?.path) }
-            signing.report(
-                receipt,
-                profile.map { "\(id) has the profile \($0.root)" } ?? "\(id) has no profile now")
+            var root: Digest?
+            if case .commitProfile(let recorded) = done.receipts.last?.action {
+                root = recorded.root
+            }
+            if let profile {
+                try await KeptProfiles.deliver(
+                    profile, keptIn: file ?? kept?.path, recorded: root, by: signer)
+            }
+            if let file, saved == nil, root != profile?.root {
+                try? FileManager.default.removeItem(atPath: file)
+                Output.note("\(file) is not written: the first run has saved this profile")
+            }
+            await command.signing.report(done) { _ in
+                root.map { "\(id) has the profile \($0)" } ?? "\(id) has no profile now"
+            }
         }
     }
 
@@ -202,6 +220,14 @@ enum ProfileCommands<Subject: ProfileSubject> {
 }
 
 extension Profile {
+    /// The profile with the same fields that an earlier run has saved, if the file has one.
+    fileprivate func withSalts(savedIn file: String) -> Profile? {
+        guard let bytes = try? KeyFile.readFile(file), let saved = Profile(parsing: bytes),
+            saved.fields.elementsEqual(fields, by: { $0.name == $1.name && $0.value == $1.value })
+        else { return nil }
+        return saved
+    }
+
     /// A profile of `name=value` arguments, each with a new salt; nil for none.
     ///
     /// - Throws: a usage error that names the option.

@@ -1,9 +1,10 @@
 import ArgumentParser
 import Client
+import Ledger
 import Primitives
 import Wire
 
-struct ReviewReadingsCommand: AsyncParsableCommand {
+struct ReviewReadingsCommand: OperationCommand {
     static let configuration = CommandConfiguration(
         commandName: "review",
         abstract: "Review unexpectedly high readings.",
@@ -16,6 +17,7 @@ struct ReviewReadingsCommand: AsyncParsableCommand {
             Example: drec readings review '#1234' --release --key auditor.key --account A9
             """)
     @OptionGroup var signing: SigningOptions
+    @OptionGroup var idempotency: IdempotencyOption
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
     @Flag(help: "They are right.") var release = false
     @Flag(help: "They are wrong, and earn no D-RECs.")
@@ -34,31 +36,35 @@ struct ReviewReadingsCommand: AsyncParsableCommand {
         if all { return try await decideAll() }
         guard let entry else {
             guard !release, !reject else { throw ValidationError("which entry, such as #1234?") }
+            try idempotency.refuse("without a verdict")
             return try await list()
         }
         guard release != reject else { throw ValidationError("say --release or --reject") }
-        let receipt = try await ReadReview(entry, signing.client)
-            .submit(release ? .release : .free, signing.signer(), channel: .cli)
-        signing.report(receipt, "readings \(entry) \(release ? "released" : "rejected")")
+        let done: FinishedOperation<Void> = try await carryOut(.all) {
+            try await ReadReview(entry, signing.client).decide(release ? .release : .free, in: $0)
+        }
+        await signing.report(done) { _ in "readings \(entry) \(release ? "released" : "rejected")" }
     }
 
     private func decideAll() async throws {
         guard release != reject else { throw ValidationError("say --release or --reject") }
         guard let owner else { throw ValidationError("--all needs --owner: whose readings") }
-        let signer = try signing.signer()
-        let held = try await signer.client.all(.reviews(account: owner, status: .held))
         let verb = release ? "released" : "rejected"
-        if !held.isEmpty {
-            let readings = held.reduce(0) { $0 + $1.readsCount }.counted("reading")
-            try question.ask(
-                "\(readings) of \(owner) in \(held.count.counted("review")) will be \(verb).",
-                mustBeAnswered: true)
+        try await carryOut(
+            set: .all, printing: BulkPrinter(verb, by: "evidence", isJSON: signing.json)
+        ) { set, printer in
+            let held = try await set.signer.client.all(.reviews(account: owner, status: .held))
+            if !held.isEmpty {
+                let readings = held.reduce(0) { $0 + $1.readsCount }.counted("reading")
+                try question.ask(
+                    "\(readings) of \(owner) in \(held.count.counted("review")) will be \(verb).",
+                    mustBeAnswered: true)
+            }
+            printer.total = held.count
+            try await set.review(held.reversed(), release ? .release : .free, channel: .cli) {
+                printer.show($0, $1)
+            }
         }
-        var printer = BulkPrinter(verb, by: "evidence", of: held.count, isJSON: signing.node.json)
-        try await signer.review(held.reversed(), release ? .release : .free, channel: .cli) {
-            printer.show($0, $1)
-        }
-        try printer.finish()
     }
 
     private func list() async throws {

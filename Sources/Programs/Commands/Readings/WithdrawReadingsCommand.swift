@@ -1,10 +1,11 @@
 import ArgumentParser
 import Client
 import Ledger
+import Localization
 import Primitives
 import Wire
 
-struct WithdrawReadingsCommand: AsyncParsableCommand {
+struct WithdrawReadingsCommand: OperationCommand {
     static let configuration = CommandConfiguration(
         commandName: "withdraw", abstract: "Withdraw readings that were wrong.",
         discussion: """
@@ -15,28 +16,38 @@ struct WithdrawReadingsCommand: AsyncParsableCommand {
             Example: drec readings withdraw '#1234' --rows 3,7-9 --key developer.key --account A2
             """)
     @OptionGroup var signing: SigningOptions
+    @OptionGroup var idempotency: IdempotencyOption
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
     @Option(help: "Rows of the entry, from 0, such as 3,7-9; all if omitted.")
     var rows: RowNumbers?
     @OptionGroup var question: Question
 
     func run() async throws {
-        let signer = try signing.signer()
-        let withdrawal = try await ReadWithdrawal(placedFor: entry, signer.client)
+        let done: FinishedOperation<Void> = try await carryOut(
+            .metering, confirm: question.require, plan)
+        await signing.report(
+            done,
+            saying: { receipt in
+                let all: Int = receipt.transaction?.readsCount ?? 0
+                let lost = receipt.events.first(V1.ReadsWithdrawn.self)?.lostWattHours ?? 0
+                let rest = lost == 0 ? "" : "; \(lost) Wh of other readings went with them"
+                return "\((rows?.numbers.count ?? all).counted("reading")) withdrawn\(rest)"
+            })
+    }
+
+    private func plan(_ plan: Plan) async throws {
+        let withdrawal = try await ReadWithdrawal(placedFor: entry, signing.client)
         let recorded = withdrawal.recorded
         let chosen = rows?.numbers ?? Array(0..<recorded.count)
         guard let last = chosen.last, last < recorded.count else {
             throw ValidationError("--rows: entry \(entry) has rows 0 to \(recorded.count - 1)")
         }
         let energy = chosen.reduce(UInt64(0)) { $0 + recorded[$1].energy.rawValue }
-        try question.ask(
-            "\(chosen.count.counted("reading")) with \(energy) Wh of entry \(entry) "
+        plan.consequences = Phrase(
+            verbatim: "\(chosen.count.counted("reading")) with \(energy) Wh of entry \(entry) "
                 + "\(chosen.count == 1 ? "is" : "are") withdrawn, and the "
-                + "D-RECs that this energy is in are withdrawn too.", mustBeAnswered: true)
-        let receipt = try await withdrawal.submit(rows: rows?.numbers, signer, channel: .cli)
-        let lost = receipt.events.first(V1.ReadsWithdrawn.self)?.lostWattHours ?? 0
-        let rest = lost == 0 ? "" : "; \(lost) Wh of other readings went with them"
-        signing.report(receipt, "\(chosen.count.counted("reading")) withdrawn\(rest)")
+                + "D-RECs that this energy is in are withdrawn too.")
+        plan.add(.withdrawReads(withdrawal.action(forRows: rows?.numbers)), reads: recorded)
     }
 }
 

@@ -1,13 +1,14 @@
 import ArgumentParser
 import Client
 import Intake
+import Ledger
 import Localization
 import Primitives
 import Wire
 import Workflows
 
 extension RegistryCommand {
-    struct AnchorAll: AsyncParsableCommand {
+    struct AnchorAll: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "record-all",
             abstract:
@@ -22,6 +23,7 @@ extension RegistryCommand {
                 --document issue.pdf --key registrar.key --account A6
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The table, CSV or .xlsx.") var file: String
         @Option(help: "The day on which the registry issued them.") var issued: Moment
         @Option(help: "The registry's document, whose hash is recorded.") var document: String
@@ -35,24 +37,36 @@ extension RegistryCommand {
         }
 
         func run() async throws {
-            let (trading, hash) = (try signing.trading(), try EACArgument.hash(document))
+            var signer: Signer = try signing.signer()
+            signer.isConfirmed = question.yes
+            let hash: Digest = try EACArgument.hash(document)
             let rows = try TableFile.reading(file) { table in
                 try NamedTable.rows(of: table, requiring: ["eacs", "number"]).map {
                     try row($0, document: hash)
                 }
             }
+            var printer = BulkPrinter(
+                "anchored", by: "line",
+                words: ["anchored": "recorded", "known": "already recorded"],
+                isJSON: signing.json)
+            printer.total = rows.count
+            try await carryOut(
+                set: .attesting, files: [hash, .ofTable(at: file)], by: signer, printing: printer
+            ) { try await record(rows, $0, &$1) }
+        }
+
+        private func record(_ rows: [Row], _ set: SetOperation, _ printer: inout BulkPrinter)
+            async throws
+        {
+            let trading: Trading = try signing.trading()
             if let doubt = rows.lazy.compactMap(\.decision.doubt).first {
                 try question.ask("The day of issue is permanent. \(doubt)", mustBeAnswered: true)
             }
-            var signer = try await signing.signer().forManyTransactions()
-            signer.isConfirmed = question.yes
-            var printer = BulkPrinter(
-                "anchored", by: "line", of: rows.count, isJSON: signing.node.json)
             func show(_ row: Row, _ result: BulkResult) {
                 let name = "line \(row.line), \(row.decision.range.shortName)"
                 printer.show(.integer(Int64(row.line)), called: name, result)
             }
-            var open = try await missing(of: rows, signer) {
+            var open = try await missing(of: rows, set.signer) {
                 printer.show(.integer(Int64($0.line)), as: "known")
             }[...]
             while let first = open.first {
@@ -60,11 +74,10 @@ extension RegistryCommand {
                 // that is used twice, unless only one use has a block.
                 let alike = open.prefix { $0.block.isEmpty == first.block.isEmpty }
                 open.removeFirst(alike.count)
-                try await signer.submit(
+                try await set.submit(
                     each: alike.map { ($0, .init(action: try trading.action(for: $0.decision))) },
-                    channel: .csv, report: show)
+                    channel: .csv, isLast: open.isEmpty, report: show)
             }
-            try printer.finish(["anchored": "recorded", "known": "already recorded"])
         }
 
         /// The rows that an earlier run has not recorded.

@@ -1,11 +1,13 @@
 import ArgumentParser
 import Client
+import Ledger
+import Localization
 import Primitives
 import Wire
 import Workflows
 
 extension RegistryCommand {
-    struct Cancel: AsyncParsableCommand {
+    struct Cancel: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel",
             abstract: "Record that the registry has cancelled certificates, as a registrar.",
@@ -18,20 +20,26 @@ extension RegistryCommand {
                 """)
 
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The certificates of one drec registry record.") var eacs: EACArgument
         @Option(help: "The registry's document, whose hash is recorded.") var document: String
         @OptionGroup var question: Question
 
         func run() async throws {
-            let decision: RegistryDecision = .init(
-                eacs.range, .cancelled(document: try EACArgument.hash(document)))
+            let hash: Digest = try EACArgument.hash(document)
+            let decision: RegistryDecision = .init(eacs.range, .cancelled(document: hash))
             let trading: Trading = try signing.trading()
-            let action: ProtoTransactionBody.OneOf_Action = try trading.action(for: decision)
-            try await trading.requireIssuedIfCancelled(decision)
-            try question.ask(
-                "The registry's numbers of \(eacs.amount) are cancelled, and the energy can be "
-                    + "certified again.", mustBeAnswered: false)
-            try await signing.submit(action, saying: "\(eacs.text) cancelled")
+            let done: FinishedOperation<Void> = try await carryOut(
+                .attesting, files: [hash], confirm: question.askAtTerminal
+            ) { plan in
+                plan.add(try trading.action(for: decision))
+                try await trading.requireIssuedIfCancelled(decision)
+                plan.consequences = Phrase(
+                    verbatim:
+                        "The registry's numbers of \(eacs.amount) are cancelled, and the energy "
+                        + "can be certified again.")
+            }
+            await signing.report(done) { _ in "\(eacs.text) cancelled" }
         }
     }
 }

@@ -3,6 +3,7 @@ import Client
 import Foundation
 import Ledger
 import LedgerSchema
+import Localization
 import Primitives
 import Wire
 import Workflows
@@ -74,7 +75,7 @@ struct RegistryCommand: AsyncParsableCommand {
         }
     }
 
-    struct Request: AsyncParsableCommand {
+    struct Request: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "request",
             abstract: "Request registry certificates; their D-RECs are locked.",
@@ -85,6 +86,7 @@ struct RegistryCommand: AsyncParsableCommand {
                 Example: drec registry request --all --programme 3 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Whole MWh, such as EAC104-2026-1..4.") var eacs: EACArgument?
         @Flag(help: "Request all that drec registry due lists for you and the programme.")
         var all = false
@@ -96,38 +98,41 @@ struct RegistryCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            guard let eacs else { return try await requestAll() }
-            let action = try await signing.trading().action(
-                for: RegistryRequest(eacs.range, programme: programme))
-            try await warnOfMixing([eacs.range])
-            try question.show("\(eacs.amount) will be locked until the registry answers.")
-            try await signing.submit(action, saying: "\(eacs.text) requested")
-        }
-
-        private func warnOfMixing(_ ranges: [DRECRange]) async throws {
-            if let warning = try await signing.trading().mixingWarning(about: ranges) {
-                Output.note("\(warning)")
+            guard let eacs else {
+                let printer: BulkPrinter = .init("requested", by: "eacs", isJSON: signing.json)
+                return try await carryOut(set: .trading, printing: printer, requestAll)
             }
+            let trading: Trading = try signing.trading()
+            let done: FinishedOperation<Void> = try await carryOut(.trading, confirm: question.show)
+            { plan in
+                plan.add(
+                    try await trading.action(for: RegistryRequest(eacs.range, programme: programme))
+                )
+                plan.consequences = Phrase(
+                    verbatim: "\(eacs.amount) will be locked until the registry answers.",
+                    after: try await trading.mixingWarning(about: [eacs.range]))
+            }
+            await signing.report(done) { _ in "\(eacs.text) requested" }
         }
 
-        private func requestAll() async throws {
-            let signer = try await signing.signer().forManyTransactions()
-            let due = try await signing.trading().dueRequests(programme: programme)
+        private func requestAll(_ set: SetOperation, _ printer: inout BulkPrinter) async throws {
+            let trading: Trading = try signing.trading()
+            let due = try await trading.dueRequests(programme: programme)
             if !due.isEmpty {
-                try await warnOfMixing(due.map(\.range))
                 let amount = due.reduce(0) { $0 + $1.range.count } / WattHours.drecsPerEAC
-                try question.show("\(amount) MWh will be locked until the registry answers.")
+                try question.show(
+                    Phrase(
+                        verbatim: "\(amount) MWh will be locked until the registry answers.",
+                        after: try await trading.mixingWarning(about: due.map(\.range))))
             }
-            var printer = BulkPrinter(
-                "requested", by: "eacs", of: due.count, isJSON: signing.node.json)
-            try await signer.submit(
+            printer.total = due.count
+            try await set.submit(
                 each: due.map { ($0.range.shortName, .init(action: $0.action)) }, channel: .cli
             ) { printer.show(.string($0), called: $0, $1) }
-            try printer.finish()
         }
     }
 
-    struct Anchor: AsyncParsableCommand {
+    struct Anchor: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "record",
             abstract: "Record that the registry has issued certificates, as a registrar.",
@@ -138,6 +143,7 @@ struct RegistryCommand: AsyncParsableCommand {
                 --issued 2026-07-31 --document issue.pdf --key registrar.key --account A6
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Certificates that were requested, from the first on.") var eacs:
             EACArgument
         @Option(help: "The registry's number of the first; the others follow.") var number: UInt64
@@ -147,22 +153,25 @@ struct RegistryCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
+            let hash: Digest = try EACArgument.hash(document)
             let decision = RegistryDecision(
                 eacs.range,
-                .issued(
-                    firstNumber: number, block: block, day: issued.timestamp,
-                    document: try EACArgument.hash(document)))
-            let action = try signing.trading().action(for: decision)
-            if let doubt = decision.doubt {
-                try question.show("The day of issue is permanent. \(doubt)")
+                .issued(firstNumber: number, block: block, day: issued.timestamp, document: hash))
+            let done: FinishedOperation<Void> = try await confirmingDoubts(question) { signer in
+                try await carryOut(.attesting, files: [hash], by: signer, confirm: question.show) {
+                    plan in
+                    plan.add(try signing.trading().action(for: decision))
+                    guard let doubt = decision.doubt, !signer.isConfirmed else { return }
+                    plan.consequences = Phrase(verbatim: "The day of issue is permanent. \(doubt)")
+                }
             }
-            signing.report(
-                try await signing.submit(action, asking: question),
-                "\(eacs.text) are the registry's from number \(number) on")
+            await signing.report(done) { _ in
+                "\(eacs.text) are the registry's from number \(number) on"
+            }
         }
     }
 
-    struct Refuse: AsyncParsableCommand {
+    struct Refuse: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "refuse",
             abstract:
@@ -170,16 +179,17 @@ struct RegistryCommand: AsyncParsableCommand {
             discussion:
                 "Example: drec registry refuse EAC104-2026-1 --key registrar.key --account A6")
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Certificates that were requested, from the first on.") var eacs:
             EACArgument
 
         func run() async throws {
             let action = try signing.trading().action(for: RegistryDecision(eacs.range, .refused))
-            try await signing.submit(action, saying: "\(eacs.text) refused")
+            try await record(action, .attesting, saying: "\(eacs.text) refused")
         }
     }
 
-    struct Retired: AsyncParsableCommand {
+    struct Retired: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "retired",
             abstract: "Record that the registry has retired certificates, as a registrar.",
@@ -188,6 +198,7 @@ struct RegistryCommand: AsyncParsableCommand {
                 --document retirement.pdf --key registrar.key --account A6
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "Certificates that the registry has issued.") var eacs: EACArgument
         @Option(help: "The registry's id of the retirement.") var id: String
         @Option(help: "The date of the retirement.") var on: Moment
@@ -195,15 +206,18 @@ struct RegistryCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
+            let hash: Digest = try EACArgument.hash(document)
             let decision = RegistryDecision(
-                eacs.range,
-                .retired(id: id, day: on.timestamp, document: try EACArgument.hash(document)))
-            let action = try signing.trading().action(for: decision)
-            try question.show(
-                "\(eacs.amount) will be retired permanently, whoever holds it."
-                    + (decision.doubt.map { " \($0)" } ?? ""))
-            try await signing.submit(
-                action, saying: "\(eacs.text) retired at the registry")
+                eacs.range, .retired(id: id, day: on.timestamp, document: hash))
+            let done: FinishedOperation<Void> = try await carryOut(
+                .attesting, files: [hash], confirm: question.show
+            ) { plan in
+                plan.add(try signing.trading().action(for: decision))
+                plan.consequences = Phrase(
+                    verbatim: "\(eacs.amount) will be retired permanently, whoever holds it."
+                        + (decision.doubt.map { " \($0)" } ?? ""))
+            }
+            await signing.report(done) { _ in "\(eacs.text) retired at the registry" }
         }
     }
 }

@@ -22,7 +22,7 @@ struct ReservationCommand: AsyncParsableCommand {
             Ask.self, Give.self, Decline.self, Change.self, Request.self, Show.self, List.self,
         ])
 
-    struct Ask: AsyncParsableCommand {
+    struct Ask: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "ask",
             abstract: "Ask the owners of devices for their energy.",
@@ -31,6 +31,7 @@ struct ReservationCommand: AsyncParsableCommand {
                 --from 2027-01-01 --through 2027-12-31 --key buyer.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Option(help: "Devices by number, such as D5..9,D12, instead of by their properties.")
         var devices: String?
         @Option(help: "Devices in this country, such as KEN.") var country: String?
@@ -72,17 +73,34 @@ struct ReservationCommand: AsyncParsableCommand {
             request.lateSeconds = UInt64(UInt32(clamping: lateDays)) * Timestamp.secondsPerDay
             request.answerBy = answerBy?.timestamp
             request.isAllOrNone = allOrNone
-            let preview = try await signing.trading().preview(request)
             let amount = kwh > 0 ? "\(kwh) kWh" : "all energy"
-            let words =
-                "\(amount) of \(Digits.count(preview.devices.count, "device", "devices")), "
-                + ClaimedPeriod.words(period) + estimate(preview)
-            if period.start < WallClock.command.now {
-                Output.note(ProtoReserve.certifiedEnergyStays.description)
+            func confirm(_ asked: Phrase) throws {
+                if period.start < WallClock.command.now {
+                    Output.note(ProtoReserve.certifiedEnergyStays.description)
+                }
+                try question.askAtTerminal(asked)
             }
-            try question.ask("You ask for \(words).", mustBeAnswered: false)
-            let receipt = try await signing.submit(preview.action)
-            signing.report(receipt, "reservation \(receipt.index.rawValue): asked for \(words)")
+            let done: FinishedOperation<String> = try await carryOut(.trading, confirm: confirm) {
+                plan in
+                let preview = try await signing.trading().preview(request)
+                let words = words(amount, preview.devices.count, period) + estimate(preview)
+                plan.consequences = Phrase(verbatim: "You ask for \(words).")
+                plan.add(preview.action)
+                return estimate(preview)
+            }
+            guard case .reserve(let asked) = done.receipts.last?.action else { return }
+            await signing.report(
+                done,
+                saying: { receipt in
+                    "reservation \(receipt.index.rawValue): asked for "
+                        + words(amount, DeviceRanges(kept: asked.devices).count, period)
+                        + (done.value ?? "")
+                })
+        }
+
+        private func words(_ amount: String, _ devices: UInt64, _ period: Period) -> String {
+            "\(amount) of \(Digits.count(devices, "device", "devices")), "
+                + ClaimedPeriod.words(period)
         }
 
         private func selection() throws -> ReservationRequest.Devices {
@@ -180,7 +198,7 @@ struct ReservationCommand: AsyncParsableCommand {
         func run() async throws { try await answer.submit(declined: true, as: operation(.trading)) }
     }
 
-    struct Change: AsyncParsableCommand {
+    struct Change: OperationCommand {
         static let configuration = CommandConfiguration(
             commandName: "change",
             abstract: "End a reservation earlier, or change its devices.",
@@ -191,6 +209,7 @@ struct ReservationCommand: AsyncParsableCommand {
                 --key buyer.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
+        @OptionGroup var idempotency: IdempotencyOption
         @Argument(help: "The reservation's number.") var reservation: UInt64
         @Option(help: "Devices to add, such as D5..9,D12.") var add: String?
         @Option(help: "Devices to release.") var release: String?
@@ -206,7 +225,8 @@ struct ReservationCommand: AsyncParsableCommand {
             }
             let change = ReservationChange(
                 of: LogIndex(reservation), adding: added, releasing: released, end: end)
-            try await signing.submit(change.action, saying: "reservation \(reservation) is changed")
+            try await record(
+                change.action, .trading, saying: "reservation \(reservation) is changed")
         }
     }
 }

@@ -1,6 +1,8 @@
 import ArgumentParser
 import Client
+import Ledger
 import LedgerSchema
+import Localization
 import Primitives
 import SwiftProtobuf
 
@@ -17,8 +19,9 @@ protocol ActionOptionsCommand: DescribedCommand {
 }
 
 /// A command that signs the action which its options describe.
-protocol ActionCommand: ActionOptionsCommand {
-    var signing: SigningOptions { get }
+protocol ActionCommand: ActionOptionsCommand, OperationCommand {
+    /// The work needs one of them.
+    static var roles: KeyRoles { get }
     /// Describes the final transaction.
     func sentence(_ action: Value, _ receipt: FinalReceipt) -> String
 }
@@ -58,12 +61,17 @@ extension ActionOptionsCommand {
 }
 
 extension ActionCommand {
-    func run() async throws { try await submit(try filledAction()) }
+    func run() async throws { try await submit(filledAction()) { _ in "" } }
 
-    /// - Parameter remark: follows the sentence.
-    func submit(_ value: Value, remark: String = "") async throws {
-        let receipt = try await signing.submit(Self.action.wrap(value))
-        signing.report(receipt, sentence(value, receipt) + remark)
-        if receipt.proposal != nil { await signing.showBallot(receipt.index) }
+    /// - Parameter check: reads what the action needs, and returns a remark to follow the sentence.
+    func submit(
+        _ value: Value, confirm: (Phrase) throws -> Void = { _ in },
+        check: (Plan) async throws -> String
+    ) async throws {
+        let done: FinishedOperation<String> = try await carryOut(Self.roles, confirm: confirm) {
+            $0.add(Self.action.wrap(value))
+            return try await check($0)
+        }
+        await signing.report(done, saying: { sentence(value, $0) + (done.value ?? "") })
     }
 }

@@ -11,14 +11,19 @@ struct BulkPrinter: RowPrinter {
     private let verb: String
     /// The JSON member that names a member of the set.
     private let key: String
-    private let total: Int
+    /// What the text calls some statuses.
+    private let words: [String: String]
+    /// The number of members, for the progress bar.
+    var total: Int = 0
+    /// Stays unfinished if a member fails.
+    var operation: SetOperation?
     /// The statuses in the order of the summary.
     private var counts: [(status: String, count: Int)]
     private var hasFailed = false
     private var bar: ProgressBar
 
-    init(_ verb: String, by key: String, of total: Int, isJSON: Bool) {
-        (self.verb, self.key, self.total, self.isJSON) = (verb, key, total, isJSON)
+    init(_ verb: String, by key: String, words: [String: String] = [:], isJSON: Bool) {
+        (self.verb, self.key, self.words, self.isJSON) = (verb, key, words, isJSON)
         counts = [(verb, 0), ("refused", 0)]
         bar = ProgressBar(verb, isShown: !isJSON)
     }
@@ -37,6 +42,28 @@ struct BulkPrinter: RowPrinter {
         show(.unsigned(entry.rawValue), called: "\(entry)", result)
     }
 
+    /// Shows the members that a step of an earlier run has recorded.
+    mutating func show(recorded receipt: FinalReceipt) {
+        let (name, subjects): (String, [CanonicalJSON]) =
+            switch receipt.action {
+            case .attest(let action):
+                (key, action.items.map { .unsigned($0.verification.rawValue) })
+            case .issue(let action): (key, [.unsigned(action.verification.rawValue)])
+            case .mint(let action): (key, [.unsigned(action.evidence.rawValue)])
+            case .reviewEvidence(let action): (key, [.unsigned(action.evidence.rawValue)])
+            case .assignDevices(let action): ("device", action.devices.map { .string("\($0)") })
+            case .offer(let action): ("eacs", [.string(action.range.shortName)])
+            case .requestCertificates(let action): ("eacs", [.string(action.range.shortName)])
+            case .anchorCertificates(let action): ("eacs", [.string(action.range.shortName)])
+            default: (key, [])
+            }
+        count(verb, subjects.count)
+        let entry: CanonicalJSON = .unsigned(receipt.index.rawValue)
+        for subject in subjects where isJSON {
+            Output.json(.object([name: subject, "status": .string(verb), "entry": entry]))
+        }
+    }
+
     mutating func show(
         _ subject: CanonicalJSON, as status: String, _ members: [String: CanonicalJSON?] = [:]
     ) {
@@ -53,6 +80,7 @@ struct BulkPrinter: RowPrinter {
         number: Int? = nil
     ) {
         hasFailed = true
+        operation?.leaveUnfinished()
         if !isJSON { Output.line("\(name): \(reason)") }
         show(
             subject, as: status,
@@ -71,9 +99,8 @@ struct BulkPrinter: RowPrinter {
 
     /// Prints the summary.
     ///
-    /// - Parameter words: what the text calls some statuses.
     /// - Throws: exit code 1 if a member has failed.
-    mutating func finish(_ words: [String: String] = [:]) throws {
+    mutating func finish() throws {
         bar.finish()
         row(
             counts.map { "\($1) \(words[$0] ?? $0)" }.joined(separator: ", "),

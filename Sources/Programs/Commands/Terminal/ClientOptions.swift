@@ -128,29 +128,14 @@ struct SigningOptions: ParsableArguments {
         try await signer(and: extraKeys).submit(action)
     }
 
-    /// The same, asking first if the action is probably a mistake.
-    func submit(
-        _ action: ProtoTransactionBody.OneOf_Action, asking question: Question
-    ) async throws -> FinalReceipt {
-        var signer = try signer()
-        do {
-            return try await signer.submit(action)
-        } catch let doubt as Unconfirmed {
-            if question.yes { Output.note("\(doubt)") }
-            try question.ask("\(doubt)", mustBeAnswered: true)
-            signer.isConfirmed = true
-            return try await signer.submit(action)
-        }
-    }
-
-    /// Submits a device's details, and stops at a doubt that the user has not accepted.
-    func submit(_ action: ProtoTransactionBody.OneOf_Action, acceptsDoubts: Bool) async throws
-        -> FinalReceipt
+    /// Runs work on a device's details, and stops at a doubt that the user has not accepted.
+    func withSigner<Value>(acceptsDoubts: Bool, _ work: (Signer) async throws -> Value)
+        async throws -> Value
     {
         var signer: Signer = try signer()
         signer.isConfirmed = acceptsDoubts
         do {
-            return try await signer.submit(action)
+            return try await work(signer)
         } catch let doubt as Unconfirmed {
             throw ClientFailure.refused(
                 doubt.phrase, advice: "If it is right, give --accept-doubts.")
@@ -175,20 +160,6 @@ struct SigningOptions: ParsableArguments {
     ) async throws {
         let receipt: FinalReceipt = try await submit(action, extraKeys: extraKeys)
         report(receipt, sentence)
-        if receipt.proposal != nil { await showBallot(receipt.index) }
-    }
-
-    /// The same, with a sentence about one of the transaction's events.
-    func submit<Event: V1.Event>(
-        _ action: ProtoTransactionBody.OneOf_Action, reason: String? = nil,
-        reporting sentence: (Event) -> String
-    ) async throws {
-        try await check(reason: reason)
-        let receipt = try await submit(action)
-        if let reason, receipt.proposal != nil {
-            _ = try await submit(Administration.comment(on: receipt.index, reason).action)
-        }
-        report(receipt, receipt.sentence(sentence))
         if receipt.proposal != nil { await showBallot(receipt.index) }
     }
 

@@ -32,7 +32,7 @@ final class Invocation: Sendable {
         let key: [String] = hasKey ? [] : ["--idempotency-key", randomKey]
         let words: [String] = ["drec"] + name + key + arguments.dropFirst(name.count)
         let advice: String =
-            "This command finishes it, and does nothing twice:\n    "
+            "To finish it, and do nothing twice, run: "
             + words.map(Self.quoted).joined(separator: " ")
         finishing.withLock { $0 = advice }
         if Output.redirection == nil { Self.printAtSignals("drec: interrupted. \(advice)\n") }

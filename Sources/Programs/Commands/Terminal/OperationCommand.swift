@@ -5,6 +5,7 @@ import LedgerSchema
 import Localization
 import Primitives
 import Wire
+import Workflows
 
 /// The key by which a repeated command is recognised.
 struct IdempotencyOption: ParsableArguments {
@@ -21,6 +22,12 @@ struct IdempotencyOption: ParsableArguments {
             return
         }
         throw ValidationError("--idempotency-key takes 1 to \(Self.byteLimit) bytes")
+    }
+
+    /// For the form of a command that only reads.
+    func refuse(_ form: String) throws {
+        guard idempotencyKey != nil else { return }
+        throw ValidationError("--idempotency-key: \(form), this command records nothing")
     }
 }
 
@@ -69,12 +76,29 @@ extension OperationCommand {
 
     /// Records one action that depends on no reading, and reports it.
     func record(
-        _ action: AnyAction, _ roles: KeyRoles, by signer: Signer? = nil, saying sentence: String
+        _ action: AnyAction, _ roles: KeyRoles, files: [Digest] = [], by signer: Signer? = nil,
+        saying sentence: String
     ) async throws {
-        let done: FinishedOperation<Plan.Step> = try await carryOut(roles, by: signer) {
+        let done: FinishedOperation<Plan.Step> = try await carryOut(roles, files: files, by: signer)
+        {
             $0.add(action)
         }
         await signing.report(done) { _ in sentence }
+    }
+
+    /// Asks about a doubt that the checks before signing raise, and then runs the work again.
+    func confirmingDoubts<Value>(_ question: Question, _ work: (Signer) async throws -> Value)
+        async throws -> Value
+    {
+        var signer: Signer = try signing.signer()
+        do {
+            return try await work(signer)
+        } catch let doubt as Unconfirmed {
+            if question.yes { Output.note("\(doubt)") }
+            try question.require(doubt.phrase)
+            signer.isConfirmed = true
+            return try await work(signer)
+        }
     }
 
     private func requireOperations() async throws {
@@ -99,6 +123,17 @@ extension SigningOptions {
         guard let receipt = done.receipts.first(where: { $0.index == done.number }) else { return }
         report(receipt, sentence(receipt))
         if receipt.proposal != nil { await showBallot(receipt.index) }
+    }
+
+    /// The same for an operation that ``Client/Signer/propose(_:reason:in:)`` has planned.
+    func report(
+        proposed done: FinishedOperation<some Any>, saying sentence: (FinalReceipt) -> String
+    )
+        async throws
+    {
+        guard let receipt = try await client.proposingReceipt(of: done) else { return }
+        report(receipt, sentence(receipt))
+        await showBallot(receipt.index)
     }
 
     /// The same, with a sentence about one of the transaction's events.

@@ -170,7 +170,7 @@ enum Output {
             }
             // A failure's own advice is for commands that cannot be repeated safely.
             let message: String? = (error as? ClientFailure)?.reason.message.description
-            note("drec: \(message ?? "\(error)")\n\(advice)")
+            note("drec: \(message ?? "\(error)") \(advice)")
             throw ExitCode(2)
         }
     }

@@ -34,6 +34,11 @@ struct Question: ParsableArguments {
     /// Shows a plan's consequences, and asks if somebody can answer.
     func show(_ consequences: Phrase) throws { try show("\(consequences)") }
 
+    /// The same for a command without `--yes`.
+    static func show(_ consequences: Phrase) throws {
+        try show("\(consequences)", isAnswered: false)
+    }
+
     /// Asks at a terminal, and tells a script nothing.
     func askAtTerminal(_ consequences: Phrase) throws {
         try ask("\(consequences)", mustBeAnswered: false)
@@ -49,5 +54,12 @@ struct Question: ParsableArguments {
         guard ["y", "yes"].contains(readLine()?.lowercased() ?? "") else {
             throw ClientFailure.refused("nothing was done")
         }
+    }
+}
+
+extension Phrase {
+    /// A command's consequences, with a warning on a line before them.
+    init(verbatim text: String, after warning: Phrase?) {
+        self.init(verbatim: (warning.map { "\($0)\n" } ?? "") + text)
     }
 }

@@ -47,8 +47,8 @@ package struct Enrolment {
         }
     }
 
-    package func run(_ signer: Signer, report: (Row, Outcome) -> Void) async throws {
-        let signer = try await signer.forManyTransactions()
+    package func run(in set: SetOperation, report: (Row, Outcome) -> Void) async throws {
+        let signer: Signer = set.signer
         guard try await signer.client.all(.programmes).contains(where: { $0.number == programme })
         else {
             throw ClientFailure.refused(
@@ -69,12 +69,12 @@ package struct Enrolment {
         let facilities = Dictionary(grouping: members) {
             PoolRecord.hash(ofFacility: $0.row.facility)
         }.values.sorted { $0[0].row.line < $1[0].row.line }
-        let projects = try await projects(of: facilities, known, signer, report)
+        let projects = try await projects(of: facilities, known, set, report)
         var places: [DeviceID: (row: Row, project: PoolID)] = [:]
         for (project, members) in projects {
             for member in members { places[member.device] = (member.row, project) }
         }
-        try await signer.assign(
+        try await set.assign(
             projects.map { ($0, $1.map(\.device)) }, from: from, channel: .csv
         ) { device, result in
             guard let (row, project) = places[device] else { return }
@@ -146,7 +146,7 @@ package struct Enrolment {
 
     /// Each facility's project. The rows of one that cannot be opened are reported.
     private func projects(
-        of facilities: [[Member]], _ known: [Digest: PoolID], _ signer: Signer,
+        of facilities: [[Member]], _ known: [Digest: PoolID], _ set: SetOperation,
         _ report: (Row, Outcome) -> Void
     ) async throws -> [(PoolID, [Member])] {
         var projects: [(PoolID, [Member])] = []
@@ -166,7 +166,8 @@ package struct Enrolment {
             new.append((members, Signer.Submission(action: .openProject(action))))
         }
         var isComplete = true
-        try await signer.submit(each: new, channel: .csv, isMinimal: false) { members, result in
+        try await set.submit(each: new, channel: .csv, isLast: false, isMinimal: false) {
+            members, result in
             switch result {
             case .done(let receipt):
                 guard let created = receipt.events.first(V1.ProjectCreated.self) else {

@@ -78,7 +78,7 @@ extension Plan {
             if reason.code == .alreadySo,
                 let open = try await signer.client.openAssignments(of: [device])[device]
             {
-                cause = Signer.startsLater(open, device)
+                cause = SetOperation.startsLater(open, device)
             }
             let refused = Phrase("Refused: {devices}.", ["devices": device.description])
             throw ClientFailure.refused(

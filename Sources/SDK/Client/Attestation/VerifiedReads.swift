@@ -4,7 +4,7 @@ package import Ledger
 import Localization
 package import Primitives
 import SwiftProtobuf
-package import Wire
+import Wire
 
 /// Readings that were submitted for attestation.
 package struct VerifiedReads {
@@ -72,18 +72,18 @@ package struct VerifiedReads {
         return try own.compare(inForce)
     }
 
-    package func attest(_ signer: Signer, channel: ProtoChannel) async throws -> FinalReceipt {
+    package func attest(in plan: Plan) {
         var item = ProtoAttestedReads()
         item.verification = entry.rawValue
         item.readsRoot = Data(root.bytes)
         var action = ProtoAttest()
         action.items = [item]
-        return try await signer.submit(.attest(action), channel: channel)
+        plan.add(.attest(action))
     }
 
-    package func issue(_ signer: Signer, channel: ProtoChannel) async throws -> FinalReceipt {
+    package func issue(in plan: Plan) {
         var action = ProtoIssue()
         action.verification = entry.rawValue
-        return try await signer.submit(.issue(action), reads: recorded, channel: channel)
+        plan.add(.issue(action), reads: recorded)
     }
 }

@@ -58,14 +58,15 @@ package struct WaitingEvidence {
     }
 }
 
-extension Signer {
+extension SetOperation {
     /// Attests entries that were compared, as many in a transaction as the ledger takes.
     package func attest(
         _ entries: [V1.Verification], channel: ProtoChannel,
         report: (V1.Verification, BulkResult) -> Void
     ) async throws {
-        try await forManyTransactions().submit(
-            lists: entries.batched(upTo: LedgerLimits.attestedAtOnce), in: "items", channel: channel
+        try await submit(
+            lists: entries.batched(upTo: LedgerLimits.attestedAtOnce), in: "items",
+            channel: channel, isLast: true
         ) { entries in
             var action = ProtoAttest()
             action.items = entries.map { entry in
@@ -75,10 +76,8 @@ extension Signer {
                 }
             }
             return .attest(action)
-        } report: { results in
-            for (entries, result) in results {
-                for entry in entries { report(entry, result) }
-            }
+        } report: { entries, result in
+            for entry in entries { report(entry, result) }
         }
     }
 }

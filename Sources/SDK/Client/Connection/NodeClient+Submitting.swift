@@ -32,10 +32,8 @@ extension NodeClient {
             throw ClientFailure.unsettled(transaction: pending.id.hex, pending.reason)
         }
         let failure = failure(answer, MemberResource.transactions.path)
-        if failure.reason.code == .alreadySo, failure.reason.field?.hasSuffix("/proposal") == true,
-            let number = answer.problem?.limit
-        {
-            throw AlreadyProposed(number: LogIndex(number))
+        if let number = failure.reason.repeatedProposal {
+            throw AlreadyProposed(number: number, reason: failure.reason)
         }
         if [.nonceUsed, .nonceTooOld].contains(failure.reason.code) {
             throw NonceTaken(failure: failure)
@@ -73,6 +71,7 @@ struct NonceTaken: Error {
 /// The action equals an open proposal.
 struct AlreadyProposed: Error, CustomStringConvertible {
     let number: LogIndex
+    let reason: FailureReason
 
     var description: String { "it is already proposed as \(number)" }
 }
@@ -105,8 +104,10 @@ package struct FinalReceipt: Sendable {
         bytes = answer.bytes
     }
 
-    /// The action that was recorded, for a caller that did not plan it.
-    package var action: V1.Action? { try? Resource.entry(index).decode(bytes).action }
+    /// What was recorded, for a caller that did not plan it; nil in a minimal response.
+    package var transaction: V1.Transaction? { try? Resource.entry(index).decode(bytes) }
+
+    package var action: V1.Action? { transaction?.action }
 
     /// The log index with its mark: `#12`.
     package var entry: String { index.description }

@@ -10,6 +10,7 @@ extension V1.Problem {
             otherwise: summary)
         reason.field = errors.compactMap(\.pointer).first
         reason.status = UInt(exactly: status)
+        reason.limit = limit
         return reason
     }
 

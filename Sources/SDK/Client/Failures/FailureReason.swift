@@ -1,6 +1,7 @@
 package import Ledger
 import LedgerSchema
 package import Localization
+package import Primitives
 
 /// The cause of a ``ClientFailure``: values for code to branch on, and a message for users.
 package struct FailureReason: Hashable, Codable, Sendable, CustomStringConvertible {
@@ -14,6 +15,8 @@ package struct FailureReason: Hashable, Codable, Sendable, CustomStringConvertib
     package internal(set) var field: String?
     /// The HTTP status, if the node responded.
     package internal(set) var status: UInt?
+    /// The refusal's bound, or the entry that it names.
+    var limit: UInt64?
 
     package init(_ message: Phrase, advice: String? = nil) {
         self.message = message
@@ -27,6 +30,12 @@ package struct FailureReason: Hashable, Codable, Sendable, CustomStringConvertib
     }
 
     package var code: RefusalCode? { number.flatMap(RefusalCode.init(number:)) }
+
+    /// The open proposal that the refused action equals.
+    package var repeatedProposal: LogIndex? {
+        guard code == .alreadySo, field?.hasSuffix("/proposal") == true else { return nil }
+        return limit.map { LogIndex($0) }
+    }
 
     /// The message for pages, which ends with the refusal's number.
     package var phrase: Phrase {

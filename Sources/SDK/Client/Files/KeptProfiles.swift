@@ -1,7 +1,7 @@
 import Foundation
 package import Ledger
 import Localization
-import Primitives
+package import Primitives
 import Synchronization
 
 /// Profiles in a private file beside the key, from before their roots go to the ledger until the
@@ -43,6 +43,8 @@ package struct KeptProfiles {
             "format": .string(KeptProfiles.format), "network": .string(self.network),
             "until": .unsigned(until), "profiles": .array(profiles.map(\.json)),
         ]
+        // A repeated command has the same profile.
+        guard !FileManager.default.fileExists(atPath: path) || profiles.count > 1 else { return }
         try KeyFile.writePrivately(file.canonicalBytes, to: path)
     }
 
@@ -96,6 +98,17 @@ package struct KeptProfiles {
             else { continue }
             await kept.deliver(signer)
         }
+    }
+
+    /// Gives the node the profile of a recorded change.
+    ///
+    /// - Parameter root: the root on the ledger. If an earlier run of a repeated command has
+    ///   recorded it, the profile with those salts is in that run's file.
+    package static func deliver(
+        _ profile: Profile, keptIn file: String?, recorded root: Digest?, by signer: Signer
+    ) async throws {
+        guard root == profile.root else { return try await deliverEarlier(signer) }
+        try await signer.client.upload([profile], file)
     }
 
     private func deliver(_ signer: Signer) async {

@@ -22,7 +22,7 @@ extension ListResource<V1.Proposal> {
 }
 
 extension NodeClient {
-    func receipt(ofRepeated proposal: LogIndex) async throws -> FinalReceipt {
+    package func receipt(ofRepeated proposal: LogIndex) async throws -> FinalReceipt {
         var receipt: FinalReceipt = try await receipt(of: proposal)
         receipt.isRepeated = true
         if let made = receipt.proposal { ProposalLog.current?.add(made) }

@@ -2,7 +2,7 @@ import Foundation
 import Ledger
 import LedgerSchema
 import Localization
-import Primitives
+package import Primitives
 import SwiftProtobuf
 import Wire
 
@@ -46,7 +46,7 @@ extension NodeClient {
         try await get(Resource("/v1/keys/\(key.hex)/operations/\(id.hex)"))
     }
 
-    func receipt(of entry: LogIndex) async throws -> FinalReceipt {
+    package func receipt(of entry: LogIndex) async throws -> FinalReceipt {
         try FinalReceipt(Answer(status: 200, bytes: await bytes(.entry(entry))))
     }
 

@@ -22,8 +22,8 @@ package final class SetOperation {
     private var expectsRefusals: Bool = false
 
     fileprivate init(_ request: OperationRequest, by signer: Signer) async throws {
-        self.signer = try await signer.forManyTransactions()
-        var runner: Runner<Bool> = try await .init(request, by: self.signer, channel: .api)
+        self.signer = signer
+        var runner: Runner<Bool> = try await .init(request, by: signer, channel: .api)
         let start: Runner<Bool>.Start = try await runner.start()
         if let finished = start.finished { throw FinishedElsewhere(receipts: finished.receipts) }
         self.runner = start.hasOperations ? runner : nil
@@ -91,7 +91,8 @@ package final class SetOperation {
                     round.lists.map(step), channel, isLast: isLast && open.isEmpty)
                 for (items, receipt) in zip(round.lists, receipts) { report(items, .done(receipt)) }
                 refusal = nil
-            } catch  where Signer.refusal(error) != nil {
+            } catch  where Signer.refusal(error) != nil && (field == nil || !(error is Unconfirmed))
+            {
                 refusal = error
                 expectsRefusals = true
                 open.insert(contentsOf: round.lists, at: open.startIndex)

@@ -36,7 +36,9 @@ extension ReadImport {
         var issuer: Signer = signer
         issuer.usesAllowance = false
         // A refused entry goes on waiting, and its rows are reported on their devices' pages.
-        try await issuer.mint(entries, channel: channel) { _, _ in }
+        try await issuer.run(set: OperationRequest("readings-issue", roles: .metering)) {
+            try await $0.mint(entries, channel: channel) { _, _ in }
+        }
         var issued: UInt64 = 0
         for entry in entries {
             let before: UInt64 = entry.waitingWattHours ?? 0

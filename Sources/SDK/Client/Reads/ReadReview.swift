@@ -39,29 +39,36 @@ package struct ReadReview: Sendable {
         UInt64(rows.count) == count && Transaction.readsRoot(of: rows) == root
     }
 
-    package func submit(
-        _ verdict: ProtoVerdict, _ signer: Signer, channel: ProtoChannel
-    ) async throws -> FinalReceipt {
+    package func decide(_ verdict: ProtoVerdict, in plan: Plan) async throws {
         var action = ProtoReviewEvidence()
         action.evidence = entry.rawValue
         action.verdict = verdict
-        return try await signer.submit(
-            .reviewEvidence(action), reads: verdict == .free ? try await rows() : [],
-            channel: channel)
+        plan.add(.reviewEvidence(action), reads: verdict == .free ? try await rows() : [])
     }
 
-    /// - Parameters:
-    ///   - known: the rows, where they are at hand.
-    ///   - channel: payments keep their own, by which proofs tell that energy is derived.
-    package func mint(
-        _ signer: Signer, rows known: [ReadRow]? = nil, channel: ProtoChannel
-    ) async throws -> FinalReceipt {
+    /// - Parameter known: the rows, where they are at hand.
+    package func issue(in plan: Plan, rows known: [ReadRow]? = nil) async throws {
+        let reads = if let known { known } else { try await rows() }
+        _ = plan.append(
+            Plan.Content(
+                action: mint(by: plan.signer), reads: reads, signer: plan.signer, reference: nil,
+                channel: try await ownChannel()))
+    }
+
+    /// For an import, which is no operation.
+    func mint(_ signer: Signer, channel: ProtoChannel) async throws -> FinalReceipt {
+        try await signer.submit(mint(by: signer), reads: rows(), channel: ownChannel() ?? channel)
+    }
+
+    private func mint(by signer: Signer) -> ProtoTransactionBody.OneOf_Action {
         var action = ProtoMint()
         action.evidence = entry.rawValue
         if owner != signer.account { action.owner = owner.rawValue }
-        let reads = if let known { known } else { try await rows() }
-        let sent = try await client.get(.entry(entry)).channel
-        return try await signer.submit(
-            .mint(action), reads: reads, channel: sent == .paymentEvent ? .paymentEvent : channel)
+        return .mint(action)
+    }
+
+    /// Payments keep their channel, by which proofs tell that energy is derived.
+    private func ownChannel() async throws -> ProtoChannel? {
+        try await client.get(.entry(entry)).channel == .paymentEvent ? .paymentEvent : nil
     }
 }

@@ -44,7 +44,7 @@ package struct ReadWithdrawal {
     }
 
     /// - Parameter rows: ascending, from 0; nil for all.
-    package func submit(
+    func submit(
         rows: [Int]?, _ signer: Signer, channel: ProtoChannel
     ) async throws -> FinalReceipt {
         try await signer.submit(

@@ -1,6 +1,7 @@
 package import Client
 import Foundation
 package import Ledger
+import LedgerSchema
 package import Primitives
 import SwiftProtobuf
 package import Wire
@@ -24,6 +25,8 @@ package struct KeyRemoval: Sendable {
         package var isEmpty: Bool { keys.isEmpty && delegates.isEmpty && recoveries.isEmpty }
     }
 
+    package typealias NewKey = (key: any AccountKey, roles: KeyRoles)
+
     /// Another round is needed only if an ended key added more while the last was on its way.
     private static let roundLimit: Int = 8
 
@@ -44,36 +47,28 @@ package struct KeyRemoval: Sendable {
         self.channel = channel
     }
 
-    /// The ledger takes one action at a time. So leftovers end before the keys, which an
-    /// interruption then cannot hide, and again afterwards, when nobody can add to them.
+    /// The keys and their leftovers end together. Then a key that stays ends whatever the others
+    /// have added in the meantime.
     ///
     /// - Parameters:
     ///   - new: keys that the same transaction adds, with their roles.
     ///   - removed: receives the keys of each removal that is final, or may still become so.
     /// - Returns: the first removal, if any key was still valid, and all that ended with the keys.
     package func run(
-        adding new: [(key: any AccountKey, roles: KeyRoles)] = [],
+        as request: OperationRequest? = nil, adding new: [NewKey] = [],
         removed: ([PublicKey]) async throws -> Void = { _ in }
     ) async throws -> (receipt: FinalReceipt?, ended: Leftovers) {
-        var ended: Leftovers = try await leftovers()
-        let valid: [PublicKey] = try await client.find(.account(signer.account))?.keys ?? []
-        guard try await isAcceptable(ended, valid: valid, adding: new.map(\.roles)) else {
-            // The ledger gives the reason, and nothing else is recorded.
-            return (try await remove(keys, adding: new, removed), Leftovers())
+        var receipt: FinalReceipt? = try await earlierRemoval(adding: new)
+        var ended: Leftovers = .init()
+        if receipt == nil {
+            (receipt, ended) = try await carryOut(request ?? Self.newRequest, adding: new, removed)
         }
-        let first: [PublicKey] = keys.filter(valid.contains) + ended.keys
-        // A failure must not delay the removal. The next round repeats the step, and reports it.
-        try? await endGrants(in: ended)
-        let receipt: FinalReceipt? =
-            first.isEmpty && new.isEmpty ? nil : try await remove(first, adding: new, removed)
         guard let next = successor(among: new) else { return (receipt, ended) }
         for _ in 0..<Self.roundLimit {
-            let late: Leftovers = try await next.leftovers()
+            let late: Leftovers = try await next.endLeftovers(removed)
             ended.keys += late.keys
             ended.delegates += late.delegates.filter { !ended.delegates.contains($0) }
             ended.recoveries += late.recoveries.filter { !ended.recoveries.contains($0) }
-            if !late.keys.isEmpty { _ = try await next.remove(late.keys, adding: [], removed) }
-            try await next.endGrants(in: late)
             if late.keys.isEmpty { return (receipt, ended) }
         }
         throw ClientFailure.failed("ended keys keep adding others: take the account over")
@@ -85,10 +80,67 @@ package struct KeyRemoval: Sendable {
     package static func cancelRecoveries(by signer: Signer, channel: ProtoChannel) async throws
         -> [AccountID]
     {
-        let removal: KeyRemoval = KeyRemoval(of: [], by: signer, channel: channel)
-        let found: Leftovers = try await removal.leftovers()
-        try await removal.endGrants(in: found)
-        return found.recoveries
+        try await KeyRemoval(of: [], by: signer, channel: channel).endLeftovers { _ in }.recoveries
+    }
+
+    private static var newRequest: OperationRequest { .init("key-removal", roles: .admin) }
+
+    /// A key that has removed itself can no longer look up its operation, so its entry tells.
+    private func earlierRemoval(adding new: [NewKey]) async throws -> FinalReceipt? {
+        guard let own = signer.keys.first?.publicKey, keys.contains(own),
+            let end = try await client.find(.key(own))?.validUntilEntry, end.rawValue > 0,
+            let removal = try await client.find(.entry(LogIndex(end.rawValue - 1))),
+            removal.signers.first?.publicKey == own, case .changeKeys(let change) = removal.action,
+            Set(keys).isSubset(of: change.remove),
+            change.add.elementsEqual(
+                new, by: { $0.publicKey == $1.key.publicKey && $0.roles == $1.roles })
+        else { return nil }
+        return try await client.receipt(of: removal.entry)
+    }
+
+    private func carryOut(
+        _ request: OperationRequest, adding new: [NewKey],
+        _ removed: ([PublicKey]) async throws -> Void
+    ) async throws -> (FinalReceipt?, Leftovers) {
+        var found: Leftovers = .init()
+        let receipt: FinalReceipt? = try await remove(request, removed) { plan in
+            found = try await leftovers()
+            let valid: [PublicKey] = try await client.find(.account(signer.account))?.keys ?? []
+            guard try await isAcceptable(found, valid: valid, adding: new.map(\.roles)) else {
+                // The ledger gives the reason.
+                return change(removing: keys, adding: new, in: plan)
+            }
+            // A grant that cannot end must not delay the removal. The next operation reports it.
+            let grants: [AnyAction] = try await endsOfGrants(in: found)
+            let trial: PreviewedPlan<Void>? = try? await signer.preview { trial in
+                for action in grants { trial.add(action) }
+            }
+            for action in trial == nil ? [] : grants where plan.hasRoom(for: action) {
+                plan.add(action)
+            }
+            return change(
+                removing: keys.filter(valid.contains) + found.keys, adding: new, in: plan)
+        }
+        return (receipt, found)
+    }
+
+    private func endLeftovers(_ removed: ([PublicKey]) async throws -> Void) async throws
+        -> Leftovers
+    {
+        var all: Leftovers = .init()
+        _ = try await remove(Self.newRequest, removed) { plan in
+            let found: Leftovers = try await leftovers()
+            if plan.earlier.isEmpty { all = found }
+            let grants: [AnyAction] = try await endsOfGrants(in: found)
+            // The keys go first and alone, in case that a grant cannot end.
+            guard found.keys.isEmpty else {
+                return change(removing: found.keys, adding: [], in: plan)
+            }
+            for action in grants where plan.hasRoom(for: action) { plan.add(action) }
+            plan.isLast = plan.steps.count == grants.count
+            return []
+        }
+        return all
     }
 
     /// False if the ledger will refuse the removal. A key that is gone may still have leftovers.
@@ -106,7 +158,7 @@ package struct KeyRemoval: Sendable {
     }
 
     /// The removal that continues this one; nil if the signer has no admin key left.
-    private func successor(among new: [(key: any AccountKey, roles: KeyRoles)]) -> KeyRemoval? {
+    private func successor(among new: [NewKey]) -> KeyRemoval? {
         let staying: [any AccountKey] =
             signer.keys.filter { !keys.contains($0.publicKey) }
             + new.filter { $0.roles.contains(.admin) }.map(\.key)
@@ -120,10 +172,32 @@ package struct KeyRemoval: Sendable {
         return removal
     }
 
+    /// - Parameter procedure: returns the keys that its plan removes.
+    /// - Returns: the change of keys, if there is one.
     private func remove(
-        _ old: [PublicKey], adding new: [(key: any AccountKey, roles: KeyRoles)],
-        _ removed: ([PublicKey]) async throws -> Void
-    ) async throws -> FinalReceipt {
+        _ request: OperationRequest, _ removed: ([PublicKey]) async throws -> Void,
+        _ procedure: (Plan) async throws -> [PublicKey]
+    ) async throws -> FinalReceipt? {
+        var old: [PublicKey] = []
+        do {
+            let done: FinishedOperation<Void> = try await signer.run(request, channel: channel) {
+                old = try await procedure($0)
+            }
+            guard let receipt = done.receipts.last, case .changeKeys(let change) = receipt.action
+            else { return nil }
+            try await removed(change.remove)
+            return receipt
+        } catch let failure as ClientFailure {
+            if case .unsettled = failure { try await removed(old) }
+            throw failure
+        }
+    }
+
+    /// - Returns: `old`.
+    private func change(removing old: [PublicKey], adding new: [NewKey], in plan: Plan)
+        -> [PublicKey]
+    {
+        guard !old.isEmpty || !new.isEmpty else { return [] }
         var action: ProtoChangeKeys = ProtoChangeKeys()
         action.remove = old.map { Data($0.bytes) }
         action.add = new.map { ProtoKeyGrant($0.key.publicKey, $0.roles) }
@@ -133,27 +207,19 @@ package struct KeyRemoval: Sendable {
         }
         let all: Signer = Signer(
             client: client, account: signer.account, keys: signing, path: signer.path)
-        do {
-            let receipt: FinalReceipt = try await all.submit(.changeKeys(action), channel: channel)
-            try await removed(old)
-            return receipt
-        } catch let failure as ClientFailure {
-            if case .unsettled = failure { try await removed(old) }
-            throw failure
-        }
+        plan.add(.changeKeys(action), by: all)
+        return old
     }
 
-    private func endGrants(in found: Leftovers) async throws {
+    private func endsOfGrants(in found: Leftovers) async throws -> [AnyAction] {
+        var actions: [AnyAction] = []
         for account in found.recoveries {
             let recovery: V1.Recovery? = try await client.get(.account(account)).recovery
             var action: ProtoReplaceTakeoverKey = ProtoReplaceTakeoverKey()
             action.account = account.rawValue
             action.allowsRecovery = account == signer.account && recovery?.allowed == true
-            _ = try await signer.submit(.replaceTakeoverKey(action), channel: channel)
+            actions.append(.replaceTakeoverKey(action))
         }
-        for delegate in found.delegates {
-            let action: Administration = .delegate(delegate, [])
-            _ = try await signer.submit(action.action, channel: channel)
-        }
+        return actions + found.delegates.map { Administration.delegate($0, []).action }
     }
 }

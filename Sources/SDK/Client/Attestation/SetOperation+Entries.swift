@@ -7,7 +7,7 @@ package import Wire
 /// The next step for whole sets of recorded readings: issuing, reviewing and minting.
 ///
 /// Each set is what the ledger lists as not done yet, so an interrupted run can be repeated.
-extension Signer {
+extension SetOperation {
     package func issue(
         _ entries: [V1.Verification], channel: ProtoChannel, report: (LogIndex, BulkResult) -> Void
     ) async throws {
@@ -24,12 +24,12 @@ extension Signer {
             .reviewEvidence(.with { ($0.evidence, $0.verdict) = (review.entry.rawValue, verdict) })
         }
         guard verdict == .free else {
-            return try await forManyTransactions().submit(
-                each: entries.map { ($0.entry, Submission(action: action($0))) }, channel: channel,
-                report: report)
+            return try await submit(
+                each: entries.map { ($0.entry, Signer.Submission(action: action($0))) },
+                channel: channel, report: report)
         }
         try await submit(withRowsOf: entries, report: report) { review, recorded in
-            (action(review), try await boundRows(of: review, recorded), channel)
+            (action(review), try await signer.boundRows(of: review, recorded), channel)
         }
     }
 
@@ -41,14 +41,43 @@ extension Signer {
         try await submit(withRowsOf: entries, report: report) { entry, recorded in
             var action = ProtoMint()
             action.evidence = entry.entry.rawValue
-            if entry.account != account { action.owner = entry.account.rawValue }
+            if entry.account != signer.account { action.owner = entry.account.rawValue }
             return (
-                .mint(action), try await boundRows(of: entry, recorded),
+                .mint(action), try await signer.boundRows(of: entry, recorded),
                 recorded.channel == .paymentEvent ? .paymentEvent : channel
             )
         }
     }
 
+    private func submit<Entry: EntryOfReadings>(
+        withRowsOf entries: [Entry], report: (LogIndex, BulkResult) -> Void,
+        as submission: (Entry, RecordedEntry) async throws -> (
+            ProtoTransactionBody.OneOf_Action, [ReadRow], ProtoChannel
+        )?
+    ) async throws {
+        guard !entries.isEmpty else { return }
+        try await signer.client.forEachBatch(of: entries) { batch in
+            var items: [ProtoChannel: [(subject: LogIndex, submission: Signer.Submission)]] = [:]
+            for (entry, recorded) in batch {
+                guard let (action, rows, channel) = try await submission(entry, recorded) else {
+                    continue
+                }
+                items[channel, default: []].append(
+                    (entry.entry, Signer.Submission(action: action, reads: rows)))
+            }
+            let channels: [ProtoChannel] = items.keys.sorted { $0.rawValue < $1.rawValue }
+            let isLastBatch: Bool = batch.last?.0.entry == entries.last?.entry
+            for channel in channels {
+                try await submit(
+                    each: items[channel] ?? [], channel: channel,
+                    isLast: isLastBatch && channel == channels.last,
+                    report: report)
+            }
+        }
+    }
+}
+
+extension Signer {
     /// An entry binds its windows, unless a meter has signed the rows as they were submitted. The
     /// ledger refuses an entry of which the node has no rows, and the others go on.
     func boundRows(of entry: some EntryOfReadings, _ recorded: RecordedEntry) async throws
@@ -56,30 +85,6 @@ extension Signer {
     {
         recorded.rows.isEmpty || Transaction.readsRoot(of: recorded.rows) == entry.readsRoot
             ? recorded.rows : try await RecordedReads.rows(of: entry.entry, client)
-    }
-
-    private func submit<Entry: EntryOfReadings>(
-        withRowsOf entries: [Entry], isMinimal: Bool = true, report: (LogIndex, BulkResult) -> Void,
-        as submission: (Entry, RecordedEntry) async throws -> (
-            ProtoTransactionBody.OneOf_Action, [ReadRow], ProtoChannel
-        )?
-    ) async throws {
-        guard !entries.isEmpty else { return }
-        let signer = try await forManyTransactions()
-        try await client.forEachBatch(of: entries) { batch in
-            var items: [ProtoChannel: [(subject: LogIndex, submission: Submission)]] = [:]
-            for (entry, recorded) in batch {
-                guard let (action, rows, channel) = try await submission(entry, recorded) else {
-                    continue
-                }
-                items[channel, default: []].append(
-                    (entry.entry, Submission(action: action, reads: rows)))
-            }
-            for (channel, items) in items.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
-                try await signer.submit(
-                    each: items, channel: channel, isMinimal: isMinimal, report: report)
-            }
-        }
     }
 }
 

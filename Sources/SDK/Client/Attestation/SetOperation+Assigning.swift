@@ -23,7 +23,7 @@ package enum AssignmentResult {
     case refused(FailureReason)
 }
 
-extension Signer {
+extension SetOperation {
     /// Assigns any number of devices. One that is refused does not stop the others.
     ///
     /// - Parameter groups: each device once; no project for devices that leave theirs.
@@ -32,8 +32,8 @@ extension Signer {
         channel: ProtoChannel, report: (DeviceID, AssignmentResult) -> Void
     ) async throws {
         // The ledger would refuse them one by one, and for their date once they have readings.
-        let current = try await client.openAssignments(of: groups.flatMap(\.devices))
-        let pools: [PoolID: V1.Project] = try await client.projects(
+        let current = try await signer.client.openAssignments(of: groups.flatMap(\.devices))
+        let pools: [PoolID: V1.Project] = try await signer.client.projects(
             current.values.filter { $0.start > from }.map(\.project))
         var settled: Set<DeviceID> = []
         func settle(_ device: DeviceID, _ result: AssignmentResult) {
@@ -46,7 +46,7 @@ extension Signer {
                 // A tie, unlike an attested pool, can be moved back.
                 if open.start > from, pools[open.project]?.kind == .default { continue }
                 settle(
-                    device, open.start <= from ? .known : .refused(Signer.startsLater(open, device))
+                    device, open.start <= from ? .known : .refused(Self.startsLater(open, device))
                 )
             }
         }
@@ -60,9 +60,9 @@ extension Signer {
             try await assign(lists(), from: from, channel, report: settle)
         } catch is Unconfirmed {
             let check = DoubleCountingGuard(
-                signer: self, genesis: try await genesis())
-            for actions in lists().map({ Signer.action($0, from) })
-                .batched(upTo: Signer.checkedDevices, weight: \.devices.count)
+                signer: signer, genesis: try await signer.genesis())
+            for actions in lists().map({ Self.action($0, from) })
+                .batched(upTo: Self.checkedDevices, weight: \.devices.count)
             {
                 for (project, devices) in try await check.outsideRegions(actions) {
                     for device in devices {
@@ -98,19 +98,19 @@ extension Signer {
         _ lists: [[Assigned]], from: Timestamp, _ channel: ProtoChannel,
         report: (DeviceID, AssignmentResult) -> Void
     ) async throws {
-        for part in lists.batched(upTo: Signer.checkedDevices, weight: \.count) {
-            try await submit(lists: part, in: "devices", channel: channel) {
-                .assignDevices(Signer.action($0, from))
-            } report: { results in
-                for (items, result) in results {
-                    let outcome: AssignmentResult =
-                        switch result {
-                        case .done(let receipt): .assigned(entry: receipt.index)
-                        case .refused(let reason):
-                            reason.code == .alreadySo ? .known : .refused(reason)
-                        }
-                    for item in items { report(item.device, outcome) }
-                }
+        let parts: [[[Assigned]]] = lists.batched(upTo: Self.checkedDevices, weight: \.count)
+        for (index, part) in parts.enumerated() {
+            try await submit(
+                lists: part, in: "devices", channel: channel, isLast: index == parts.count - 1
+            ) {
+                .assignDevices(Self.action($0, from))
+            } report: { items, result in
+                let outcome: AssignmentResult =
+                    switch result {
+                    case .done(let receipt): .assigned(entry: receipt.index)
+                    case .refused(let reason): reason.code == .alreadySo ? .known : .refused(reason)
+                    }
+                for item in items { report(item.device, outcome) }
             }
         }
     }
