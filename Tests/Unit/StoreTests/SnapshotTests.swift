@@ -121,6 +121,28 @@ struct SnapshotTests {
         try other.store.close()
     }
 
+    @Test("A restored chain knows the rounds that were used and the subjects that have changed")
+    func operations() throws {
+        let directory = try Directory()
+        var network = SampleNetwork { $0.rules = 11 }
+        var chain = try StoredChain(path: directory.file(), genesis: network.genesis)
+        let page = SampleStep(SampleNetwork.commit(.page), as: 2, by: ["developer"])
+        try chain.make(network.settling())
+        try chain.make([network.signed([page, page], round: SampleNetwork.round(0))])
+        try snapshot(of: chain, in: directory)
+        var other = try restored(network.genesis, in: directory)
+        let attempts = try [
+            network.signed([page], round: SampleNetwork.round(0)),
+            network.signed([page], conditions: [SampleNetwork.unchanged(.thread, 4, since: 4)]),
+            network.signed([page, page], round: SampleNetwork.round(1)),
+        ]
+        let block = try #require(try other.make(attempts))
+        #expect(block.transactions.map(\.receipt.previousRound) == [4, 0])
+        #expect(try chain.make(attempts)?.hash == block.hash)
+        try chain.store.close()
+        try other.store.close()
+    }
+
     @Test("The original and the restored chain take the same blocks to the same roots and rows")
     func goingOn() throws {
         let directory = try Directory()
