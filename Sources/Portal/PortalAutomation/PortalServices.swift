@@ -63,6 +63,7 @@ package struct PortalServices: Service {
         add(PullDatabases(jobs))
         add(RunConnections(connections))
         add(IssueReleased(context))
+        add(FinishRequests(context: context))
         add(RunOrders(context))
         add(ApproveProductLines(context))
         add(RecordPayments(jobs))

@@ -30,7 +30,7 @@ package struct PortalContext: Sendable {
         store = try PortalStore(
             path: folder + "/portal.sqlite", clock: client.clock, shares: shares)
         keys = try Keyring(path: folder + "/portal.key", store, client)
-        outbox = Outbox(store, client)
+        outbox = Outbox(store, client, keys, folder: folder + "/requests")
         longRequests = LongRequests(client.clock)
     }
 

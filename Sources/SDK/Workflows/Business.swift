@@ -186,9 +186,13 @@ package struct Business: Sendable {
 
     /// Starts a case, and returns its number.
     package func openCase(
-        _ fields: [String: String], files: [DocumentFile] = [], to readers: [AccountID]
+        _ fields: [String: String], files: [DocumentFile] = [], to readers: [AccountID],
+        as request: OperationRequest
     ) async throws -> LogIndex {
-        try await submit(upload(.case, fields, files: files, to: readers))
+        let draft: DocumentDraft = .init(
+            .case, fields, files: files.map(\.attached), readers: readers)
+        return try await signer.run(request, channel: channel) { try $0.add(draft) }.number
+            ?? LogIndex(0)
     }
 
     @discardableResult

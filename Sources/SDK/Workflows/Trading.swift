@@ -8,6 +8,10 @@ package import Primitives
 package struct Trading: Sendable {
     package let account: AccountID
     package let client: NodeClient
+    /// Set while an operation is planned.
+    var chooser: Chooser?
+    /// The lots that an amount is taken from, if the caller has read them.
+    var stock: [DRECRange]?
 
     package init(_ account: AccountID, _ client: NodeClient) {
         self.account = account

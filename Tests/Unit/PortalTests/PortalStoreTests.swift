@@ -143,19 +143,6 @@ struct PortalStoreTests {
         }
     }
 
-    @Test("An operation's result is kept for a week")
-    func results() async throws {
-        try await withStore { store in
-            let operation = Outbox.Operation(number: [1, 2, 3, 4])
-            #expect(try await store.result(of: operation.number) == nil)
-            try await store.finish(operation, "/entries/7", at: 5)
-            try await store.forgetOldOperations(at: 5 + 7 * 86_400)
-            #expect(try await store.result(of: operation.number) == "/entries/7")
-            try await store.forgetOldOperations(at: 6 + 7 * 86_400)
-            #expect(try await store.result(of: operation.number) == nil)
-        }
-    }
-
     @Test("Uploads beyond an account's quota are refused until one is recorded")
     func quota() async throws {
         try await withStore { store in

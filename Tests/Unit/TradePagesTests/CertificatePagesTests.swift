@@ -142,7 +142,6 @@ import Workflows
                 "not signed again"
             ),
             (.pending, "Do not do it again"), (.refused(summary), "Nothing was changed"),
-            (.inProgress, "not known yet"),
             (.unknownTransaction, "expire after an hour"), (.unknownEntry, "No such receipt"),
         ]
         for (view, text) in cases { try expectPage(has: [text]) { view.page } }

@@ -52,8 +52,9 @@ struct BallotPage: VisitorPage {
         if let after = ballot.outlook?.after, after.halts, values["force"] != "yes" {
             return try await page(values, problems: ["force": after.shortfall.localized])
         }
-        let receipt: FinalReceipt = try await signed(
-            AuthorityApproval(of: ballot.number.rawValue, client).action)
+        let receipt: FinalReceipt = try await record(values, .admin) {
+            try await AuthorityApproval(of: ballot.number.rawValue, client).action
+        }
         let state: Phrase? = receipt.events.first(V1.ProposalChanged.self)?.phrase(
             at: client.clock.now)
         return try await NetworkPage(visit: visit).page(
@@ -63,9 +64,10 @@ struct BallotPage: VisitorPage {
     func comment(_ values: FormValues, against: Bool) async throws -> PortalAnswer {
         guard let ballot = try await ballot(values) else { return try await ended() }
         do {
-            _ = try await signed(
+            try await record(values, .admin) {
                 Administration.comment(on: ballot.number, values.exact("why"), against: against)
-                    .action)
+                    .action
+            }
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["why": reason.localized])
         }

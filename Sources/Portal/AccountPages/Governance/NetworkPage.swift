@@ -81,8 +81,9 @@ struct NetworkPage: VisitorPage {
 
     private func withdraw(_ values: FormValues) async throws -> PortalAnswer {
         guard let change = UInt64(values["change"]) else { return .redirect(.network) }
-        let receipt: FinalReceipt = try await signed(
-            .withdrawAuthorityChange(.with { $0.change = change }))
+        let receipt: FinalReceipt = try await record(values, .admin) {
+            .withdrawAuthorityChange(.with { $0.change = change })
+        }
         return try await page(notice: .done(result(receipt, or: tr("The proposal is withdrawn."))))
     }
 
@@ -100,7 +101,9 @@ struct NetworkPage: VisitorPage {
         let account = try await client.get(.account(id))
         let name = HTML(user: account.name)
         if values["do"] == "approve" {
-            let receipt: FinalReceipt = try await signed(Administration.approve(id).action)
+            let receipt: FinalReceipt = try await record(values, .admin) {
+                Administration.approve(id).action
+            }
             return try await page(
                 notice: .done(result(receipt, or: tr("{name} can act now.", ["name": name]))))
         }
@@ -129,7 +132,7 @@ struct NetworkPage: VisitorPage {
         guard ConfirmationPage.isConfirmed(values) else {
             return NetworkView.confirm(request, replacing: preview.current, values)
         }
-        let receipt: FinalReceipt = try await signed(preview.action)
+        let receipt: FinalReceipt = try await record(values, .admin) { preview.action }
         return try await yields(of: request.country, result(receipt, or: tr("The yield is set.")))
     }
 
@@ -137,8 +140,9 @@ struct NetworkPage: VisitorPage {
         guard let country = CountryCode(values["country"]),
             let effective = Moment(argument: values["effective"])
         else { return .redirect(.network) }
-        let receipt: FinalReceipt = try await signed(
-            Administration.cancelYield(country, effective: effective.timestamp).action)
+        let receipt: FinalReceipt = try await record(values, .admin) {
+            Administration.cancelYield(country, effective: effective.timestamp).action
+        }
         return try await yields(of: country, result(receipt, or: tr("The change is cancelled.")))
     }
 

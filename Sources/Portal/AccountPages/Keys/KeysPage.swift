@@ -30,24 +30,25 @@ struct KeysPage: VisitorPage {
         do {
             let file: RequestFile = try RequestFile(
                 parsing: form.files.first?.bytes ?? Array(form.values.exact("request").utf8))
-            try await file.check(for: signer)
             guard ConfirmationPage.isConfirmed(form.values) else {
+                try await file.check(for: signer)
                 let namesakes: [Phrase] = try await client.namesakes(
                     of: file.registration?.legalName ?? "")
                 return .page(KeysView.confirmation(of: file, namesakes: namesakes))
             }
-            let notice: HTML = try await once(form.values) {
-                let new: AccountID? = try await signed(file.action).events.first(
-                    V1.AccountRegistered.self)?.account
-                return .done(
-                    new.map { tr("{name} is registered.", ["name": $0.description]) }
-                        ?? tr(
-                            """
-                            The key is added. To finish a move, remove the previous <a>people, \
-                            tokens and orders</a>.
-                            """,
-                            link: .people))
+            let receipt: FinalReceipt = try await record(form.values, .admin) {
+                try await file.check(for: signer)
+                return file.action
             }
+            let new: AccountID? = receipt.events.first(V1.AccountRegistered.self)?.account
+            let notice: HTML = .done(
+                new.map { tr("{name} is registered.", ["name": $0.description]) }
+                    ?? tr(
+                        """
+                        The key is added. To finish a move, remove the previous <a>people, \
+                        tokens and orders</a>.
+                        """,
+                        link: .people))
             return redirect(to: .keys, saying: notice)
         } catch ClientFailure.refused(let reason) {
             return try await page(FormState(problems: ["file": reason.localized]))

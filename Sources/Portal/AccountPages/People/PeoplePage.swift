@@ -55,26 +55,35 @@ struct PeoplePage: VisitorPage {
             }
             return .redirect(.people)
         case .createToken(let name, let roles, let days):
-            let notice = try await once(values) {
-                let granted = try await pages.authenticator.makeToken(
-                    name, roles, seconds: days.map { $0 * Timestamp.secondsPerDay }, by: ownSigner)
-                return TokenView(
-                    token: granted.secret, account: visitor.own, address: pages.settings.address,
-                    pending: granted.transaction
-                ).notice
-            }
-            return try await page(notice: notice)
+            return try await page(notice: createToken(name, roles, days: days, values))
         case .invite(let name, let roles):
-            let notice = try await once(values) {
-                let granted = try await pages.authenticator.invite(
-                    name, roles, by: signer, channel: .web)
-                return InvitationView(
-                    name: name, code: granted.secret, address: pages.settings.address,
-                    pending: granted.transaction
-                ).notice
-            }
-            return try await page(notice: notice)
+            return try await page(notice: invite(name, roles, values))
         }
+    }
+
+    private func createToken(_ name: String, _ roles: KeyRoles, days: UInt64?, _ values: FormValues)
+        async throws -> HTML
+    {
+        let granted: Authenticator.Granted? = try await pages.authenticator.makeToken(
+            name, roles, seconds: days.map { $0 * Timestamp.secondsPerDay }, by: ownSigner,
+            as: operation("token", values, roles: .admin))
+        guard let granted else { return .doneBefore }
+        return TokenView(
+            token: granted.secret, account: visitor.own, address: pages.settings.address,
+            pending: granted.transaction
+        ).notice
+    }
+
+    private func invite(_ name: String, _ roles: KeyRoles, _ values: FormValues) async throws
+        -> HTML
+    {
+        let granted: Authenticator.Granted? = try await pages.authenticator.invite(
+            name, roles, by: signer, as: operation("invitation", values, roles: .admin))
+        guard let granted else { return .doneBefore }
+        return InvitationView(
+            name: name, code: granted.secret, address: pages.settings.address,
+            pending: granted.transaction
+        ).notice
     }
 
     private func view(of effects: AccessEnding.Effects) async throws -> AccessEndingView {
@@ -98,7 +107,7 @@ struct PeoplePage: VisitorPage {
         let granted: KeyRoles = keepsRoles ? present.union(roles) : roles
         if keepsRoles, granted == present { return try await page() }
         do {
-            try await signed(Administration.delegate(id, granted).action)
+            try await record(values, .admin) { Administration.delegate(id, granted).action }
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["delegate": reason.localized])
         }

@@ -36,7 +36,7 @@ struct RestoredAccessPage: VisitorPage {
                 var veto: ProtoReplaceTakeoverKey = ProtoReplaceTakeoverKey()
                 veto.account = account.id.rawValue
                 veto.allowsRecovery = account.recovery?.allowed == true
-                try await signed(.replaceTakeoverKey(veto))
+                try await record(values, .admin) { .replaceTakeoverKey(veto) }
             }
             if values["codes"] != "optional", !visitor.needsSecond {
                 try await pages.authenticator.requireCodes(by: ownSigner)

@@ -66,17 +66,17 @@ struct AttestationsPage: VisitorPage {
         let request = Administration.revokeAttestation(
             LogIndex(entry), attestor: visitor.account, reason)
         do {
-            let notice = try await once(values) {
-                try await signed(request.action).events.first(V1.EnergyFrozen.self) == nil
-                    ? .done(tr("You revoked your attestation."))
-                    : .done(
-                        tr(
-                            """
-                            You revoked your attestation. The certificates are frozen until the \
-                            readings are attested again.
-                            """
-                        ))
-            }
+            let receipt: FinalReceipt = try await record(values, .attesting) { request.action }
+            let notice: HTML =
+                receipt.events.first(V1.EnergyFrozen.self) == nil
+                ? .done(tr("You revoked your attestation."))
+                : .done(
+                    tr(
+                        """
+                        You revoked your attestation. The certificates are frozen until the \
+                        readings are attested again.
+                        """
+                    ))
             return try await page(of: id, notice: notice)
         } catch ClientFailure.refused(let reason) {
             return try await page(of: id, notice: .notice(HTML(reason.phrase), .bad))

@@ -1,6 +1,7 @@
 import Client
 import FormData
 import HTTPTypes
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -135,12 +136,15 @@ struct Admission: VisitorPage {
             var fields: [String: String] = application.details
             fields["subject"] =
                 Phrase("Application of {name}", ["name": application.name]).localized
-            let number: LogIndex = try await once("papers \(application.publicKey)") {
-                try await business.openCase(
-                    fields, files: store.papers(of: application.id), to: [account])
-            }
+            let key: PublicKey = application.publicKey
+            let number: LogIndex = try await business.openCase(
+                fields, files: store.papers(of: application.id), to: [account],
+                as: operation("case", key: "papers \(key)", roles: .admin))
             if verifies {
-                _ = try await business.perform(.approve) { $0 == .document ? number.urlText : nil }
+                _ = try await business.perform(
+                    .approve, { $0 == .document ? number.urlText : nil },
+                    as: operation("approve", key: "approval \(key)", roles: Procedure.approve.roles)
+                )
             }
         }
         try await store.accept(application, as: account)

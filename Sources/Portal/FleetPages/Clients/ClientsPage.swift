@@ -104,13 +104,12 @@ package struct ClientsPage: VisitorPage {
         let roles = ClientMandate(rawValue: values["lent"])?.roles ?? []
         let name = values["person"].limited(to: 100)
         do {
-            let notice = try await once(values) {
-                let (account, code) = try await pages.authenticator.register(
-                    request, for: name, lending: roles, by: ownSigner)
-                return .done(tr("{name} is registered.", ["name": account.description]))
-                    + invitation(name, code)
-            }
-            return try await page(notice: notice)
+            let (account, code) = try await pages.authenticator.register(
+                request, for: name, lending: roles, by: ownSigner,
+                as: operation("register", values, roles: .admin))
+            let notice: HTML = .done(tr("{name} is registered.", ["name": account.description]))
+            return try await page(
+                notice: notice + (code.map { invitation(name, $0) } ?? .doneBefore))
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["legalName": reason.localized])
         }

@@ -104,11 +104,15 @@ struct AttestedMeter: VisitorPage {
     func confirm(_ text: String, _ values: FormValues) async throws -> PortalAnswer {
         try requireOperator()
         let state: FormState = try await submit(values) {
-            guard let (id, request) = find(text, values), let key = try await ownersKey(request)
-            else { throw ClientFailure.refused(Self.ended) }
-            let both: Signer = context.signer(request.owner, key, visitor.key)
-            _ = try await both.submit(.replaceMeter(request.action), channel: .web)
-            requests.remove(for: id)
+            // The owner's key, which signs first, is gone once the change is recorded.
+            _ = try await once(values) {
+                guard let (id, request) = find(text, values), let key = try await ownersKey(request)
+                else { throw ClientFailure.refused(Self.ended) }
+                let both: Signer = context.signer(request.owner, key, visitor.key)
+                try await record(values, .all, by: both) { .replaceMeter(request.action) }
+                requests.remove(for: id)
+                return .empty
+            }
             return tr("The change is recorded.")
         }
         guard state.values[Self.codeName].isEmpty else {

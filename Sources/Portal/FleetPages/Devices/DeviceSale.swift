@@ -46,13 +46,8 @@ struct DeviceSale: VisitorPage {
         }
         let sale: ProtoCloseDevice = DeviceEditor.sale(of: model.device.id, to: buyer, from: start)
         let seller: Signer = context.signer(model.device.owner, visitor.key)
-        let notice: HTML = try await once(values) {
-            try await carryOut("sell-device", .devices, values, by: seller) {
-                $0.add(.closeDevice(sale))
-            }
-            return .done(tr("The change is recorded."))
-        }
-        return try await done(notice)
+        try await record(values, .devices, by: seller) { .closeDevice(sale) }
+        return try await done(.done(tr("The change is recorded.")))
     }
 
     /// The time from which the energy is the buyer's; nil for now.
@@ -147,9 +142,7 @@ struct DeviceSale: VisitorPage {
                 HTML(warning), values, to: .devices, tr("Take it over"), place: .devices)
         }
         do {
-            let notice: HTML = try await once(values) {
-                try await register(after: sold, as: name, values)
-            }
+            let notice: HTML = try await register(after: sold, as: name, values)
             return try await again(FormState(notice: notice))
         } catch let doubt as Unconfirmed {
             return try await problem("accept", doubt.phrase)

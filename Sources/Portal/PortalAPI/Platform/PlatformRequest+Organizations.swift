@@ -55,15 +55,16 @@ extension PlatformRequest {
             throw fields.problem(
                 "firstName", "a full name has at most \(Self.personLimit) characters")
         }
-        let others: [V1.Account] = try await client.clients(TotalsQuery(sponsor.id)).map(\.account)
-        guard !others.contains(where: request.hasName) else {
-            throw PlatformError(.conflict, "You already have a client named \(request.legalName).")
-        }
         // The invitation makes an administrator, so only the page Clients shows one.
         let id: AccountID = try await service.authenticator.register(
             request, for: person, lending: OrganizationType(request.kind).lentRoles,
             by: service.context.signer(sponsor.id, caller.key)
-        ).account
+        ) {
+            let others: [V1.Account] = try await client.clients(TotalsQuery(sponsor.id)).map(
+                \.account)
+            guard others.contains(where: request.hasName) else { return }
+            throw PlatformError(.conflict, "You already have a client named \(request.legalName).")
+        }.account
         return try await user(id).adding(
             ["firstName", "lastName", "email"].reduce(into: [:]) { $0[$1] = .text(fields[$1]) })
     }

@@ -40,9 +40,8 @@ extension PlatformRequest {
             }
             request.lateSeconds = expiry.rawValue - end.rawValue
         }
-        let entry: LogIndex = try await signer.submit(
-            Trading(account, client).preview(request).action, channel: .api
-        ).index
+        let entry: LogIndex = try await signer.run(.init("reserve", roles: .trading), channel: .api)
+        { $0.add(try await Trading(account, client).preview(request).action) }.firstReceipt().index
         try await store.remember(label, of: entry)
         return try await json(of: reservation(entry))
     }
@@ -112,9 +111,11 @@ extension PlatformRequest {
 
     func endReservation() async throws -> PlatformJSON {
         let record: ReservationRecord = try await reservation()
-        _ = try await signer(.trading, for: AccountID(record.value.buyer)).submit(
-            ReservationChange(of: record.entry, end: ReservationChange.immediately).action,
-            channel: .api)
+        let change: ReservationChange = .init(of: record.entry, end: ReservationChange.immediately)
+        let buyer: Signer = try await signer(.trading, for: AccountID(record.value.buyer))
+        _ = try await buyer.run(.init("end-reservation", roles: .trading), channel: .api) {
+            $0.add(change.action)
+        }
         return try await json(of: reservation())
     }
 

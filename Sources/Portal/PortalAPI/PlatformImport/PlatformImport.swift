@@ -73,7 +73,7 @@ package struct PlatformImport {
             // A killed run's last transaction may still become final, so it is settled first.
             let number: Digest = Digest.sha256(Array("platform import \(signer.account)".utf8))
             try await authenticator.context.outbox.resuming(
-                Outbox.Operation(number: number.bytes), move)
+                JournalKey(number: number.bytes), move)
         }
         return reports
     }

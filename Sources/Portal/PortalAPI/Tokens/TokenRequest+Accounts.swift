@@ -25,12 +25,15 @@ extension TokenRequest {
             }
             let body: AccountBody = try AccountBody(form.values)
             let content: CanonicalJSON = .array(AccountBody.names.map { .string(form.values[$0]) })
-            let scope: Outbox.Scope = Outbox.Scope(
+            let scope: JournalKey.Scope = .init(
                 key: caller.key.publicKey, account: caller.account, action: .registerAccount)
-            let created: CreatedResource = try await once(content.canonicalBytes, scope: scope) {
-                CreatedResource(path: Resource.account(try await register(body)).path)
-            }
-            let account: AccountID = try await registeredAccount(created)
+            let request: OperationRequest = operation(
+                "register", roles: .admin, content: content.canonicalBytes, scope: scope)
+            // The invitation makes an administrator, so only the page Clients shows one.
+            let account: AccountID = try await authenticator.register(
+                body.request, for: body.person, lending: body.mandate.roles, by: sponsor,
+                channel: .api, as: request
+            ) { try await requireNewClient(body) }.account
             let details: LogIndex? =
                 body.details.isEmpty ? nil : try await storeDetails(body, of: account)
             return ResultResponse(
@@ -46,7 +49,7 @@ extension TokenRequest {
         }
     }
 
-    private func register(_ body: AccountBody) async throws -> AccountID {
+    private func requireNewClient(_ body: AccountBody) async throws {
         let client: NodeClient = context.client
         guard try await client.get(.account(caller.account)).kind.maySponsor else {
             throw TokenProblem(.forbidden, "This kind of account cannot register others.")
@@ -56,22 +59,6 @@ extension TokenRequest {
         if !body.request.legalName.isEmpty, let other = others.first(where: body.request.hasName) {
             throw TokenProblem(.conflict, "Your client \(other.id) already has this name.")
         }
-        // The invitation makes an administrator, so only the page Clients shows one.
-        return try await authenticator.register(
-            body.request, for: body.person, lending: body.mandate.roles, by: sponsor, channel: .api
-        ).account
-    }
-
-    /// An attempt that was interrupted has left the path of its entry instead of the account's.
-    private func registeredAccount(_ created: CreatedResource) async throws -> AccountID {
-        guard let number = created.number else {
-            return try await context.client.get(Resource<V1.Account>(created.path)).id
-        }
-        let entry: V1.Transaction = try await context.client.get(.entry(LogIndex(UInt64(number))))
-        guard let account = entry.events.first(V1.AccountRegistered.self)?.account else {
-            throw ClientFailure.failed(Phrase("The node did not report the new account’s number."))
-        }
-        return account
     }
 
     /// Shares the private details with the account as a case, like those of an application.
@@ -81,22 +68,17 @@ extension TokenRequest {
         fields["subject"] = Phrase("Application of {name}", ["name": name]).description
         let business: Business = Business(
             sponsor, channel: .api, preparePhoto: PhotoEncoder.prepare)
-        let operation: Outbox.Operation = Outbox.Operation(
-            number: Digest.sha256(Array("details \(account)".utf8)).bytes)
-        var reason: String = "Another request is storing them."
+        let request: OperationRequest = context.outbox.request(
+            "case", key: "details \(account)", roles: .admin, from: caller.account)
         do {
-            let outcome: Outbox.Outcome<LogIndex> = try await context.outbox.once(
-                operation, recovered: { $0 },
-                work: { try await business.openCase(fields, to: [account]) })
-            if let number = outcome.result { return number }
+            return try await business.openCase(fields, to: [account], as: request)
         } catch let failure as ClientFailure {
-            reason = failure.reason.phrase.description
+            throw TokenProblem(
+                .serviceUnavailable,
+                """
+                \(account) is registered, but its private details are not stored yet. \
+                \(failure.reason.phrase) A request with the same Idempotency-Key stores only them.
+                """)
         }
-        throw TokenProblem(
-            .serviceUnavailable,
-            """
-            \(account) is registered, but its private details are not stored yet. \(reason) \
-            A request with the same Idempotency-Key stores only them.
-            """)
     }
 }

@@ -149,14 +149,11 @@ extension TokenRequest {
         let content: [String] =
             form.values.filled.flatMap { [$0, $1] } + form.files.map { Digest.sha256($0.bytes).hex }
         do {
-            let created: CreatedResource = try await once(
-                CanonicalJSON.array(content.map { .string($0) }).canonicalBytes
-            ) {
-                let outcome: Business.Outcome = try await business.perform(
-                    procedure, form.values.text, files: form.files)
-                return CreatedResource(path: Resource.entry(outcome.number).path)
-            }
-            let number: LogIndex = LogIndex(UInt64(clamping: created.number ?? 0))
+            let work: StoredWork = .init(procedure, form.values.text, files: form.files)
+            let request: OperationRequest = operation(
+                work, roles: procedure.roles,
+                content: CanonicalJSON.array(content.map { .string($0) }).canonicalBytes)
+            let number: LogIndex = try await work.perform(as: request, by: business).number
             return ResultResponse(
                 json: CanonicalJSON(await business.sales.result(of: procedure, number)))
         } catch let invalid as InvalidRequest {

@@ -38,18 +38,31 @@ extension TokenRequest {
         if isDryRun { return try await dryRun(kind, for: account, query) }
         let path = jobs.files.temporary()
         defer { try? FileManager.default.removeItem(atPath: path) }
-        let created: CreatedResource = try await once(await receive(to: path, for: account)) {
+        let request: OperationRequest = operation(
+            "upload \(kind)", roles: kind.roles, content: try await receive(to: path, for: account))
+        func start() async throws -> UInt64 {
             let choices = ReadChoices(lookup: query.all)
             let id = try await jobs.add(
                 path, named: "API", kind, for: account, caller.key.publicKey, choices,
                 channel: isJSON ? .api : .csv)
             try await jobs.start(
                 id, caller.key, choices, replaces: query.filled("replace") == "yes")
-            return CreatedResource(path: JobResponse.path(id))
+            return UInt64(id)
+        }
+        let first: UInt64? = try await context.outbox.once(
+            request, by: context.signer(account, caller.key), start)
+        var id: Int64 = .init(clamping: first ?? 0)
+        let earlier: Job? = try await context.store.job(id)
+        if earlier?.publicKey != caller.key.publicKey {
+            if let earlier, earlier.state == .done {
+                return try JobResponse(earlier, files: jobs.files)
+            }
+            // The job has expired, or may end with its token. A new one skips the recorded rows.
+            id = Int64(try await start())
         }
         let deadline = ContinuousClock.now + (http.prefersAsync ? http.preferredWait : Self.timeout)
         while true {
-            let job = try await job(created.number)
+            let job = try await job(id)
             guard job.state == .waiting, ContinuousClock.now < deadline else {
                 return try JobResponse(job, files: jobs.files)
             }

@@ -58,84 +58,59 @@ struct TokenRequest: Sendable {
         let bytes = Array(
             try await http.body.collect(upTo: TradingBody.byteLimit).readableBytesView)
         let body = try TradingBody(kind, parsing: bytes)
-        let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.action)
-        let signer: Signer = context.signer(account, caller.key)
-        let trading: Trading = Trading(account, context.client)
-        let keyed: Outbox.Operation? = operation(bytes, scope: scope)
-        var actions: [AnyAction] = []
+        let work: StoredWork = .init(kind.work, body.text)
+        let scope: JournalKey.Scope = .init(
+            key: caller.key.publicKey, account: account, action: kind.action)
+        let request: OperationRequest = operation(
+            work, roles: .trading, content: bytes, scope: scope, isMove: kind != .reservation)
         do {
-            let created: CreatedResource = try await once(bytes, scope: scope) {
-                actions = try await body.actions(trading)
-                let receipt = try await signer.submit(actions[0], channel: .api)
-                return CreatedResource(path: Resource.entry(receipt.index).path)
-            }
-            guard let move = try body.move(), let first = created.number else {
-                return TransactionResponse(url: created.path)
-            }
-            let entries: [LogIndex] = try await context.outbox.finishMove(
-                move, planned: actions, after: LogIndex(UInt64(first)),
-                of: keyed ?? Outbox.Operation(number: Seal.random()), by: signer, channel: .api)
-            return TransactionResponse(url: created.path, entries: entries)
-        } catch let interruption as MoveInterrupted {
-            throw Self.problem(interruption, hasKey: keyed != nil)
-        } catch let failure as ClientFailure {
-            guard case .unsettled(let transaction, _) = failure else { throw failure }
-            if let move = try body.move(),
-                let interruption = await MoveInterrupted(pending: failure, of: move, trading)
-            {
-                throw Self.problem(interruption, hasKey: keyed != nil)
-            }
+            let done: FinishedOperation<Void> = try await work.trade(
+                as: request, by: context.signer(account, caller.key), channel: .api)
+            return TransactionResponse(
+                url: Resource.entry(done.number ?? LogIndex(0)).path,
+                entries: done.receipts.map(\.index))
+        } catch let invalid as InvalidRequest {
+            throw body.problem(invalid)
+        } catch ClientFailure.unsettled(let transaction, _) {
             return TransactionResponse(url: "\(TransactionRecord.list.path)/\(transaction)")
         }
     }
 
-    private static func problem(_ interruption: MoveInterrupted, hasKey: Bool) -> TokenProblem {
-        let advice: String =
-            hasKey
-            ? "The same Idempotency-Key moves only the rest."
-            : "Check the account's transactions, and request only the rest."
-        return TokenProblem(
-            interruption.isTemporary && hasKey ? .serviceUnavailable : .conflict,
-            "\(interruption.phrase) \(advice)")
+    private var idempotencyKey: String? {
+        HTTPField.Name("Idempotency-Key").flatMap { http.headers[$0] }
     }
 
-    /// Nil for a request without an Idempotency-Key.
-    private func operation(_ content: [UInt8], scope: Outbox.Scope?) -> Outbox.Operation? {
-        guard let name = HTTPField.Name("Idempotency-Key"), let key = http.headers[name] else {
-            return nil
-        }
-        return Outbox.Operation(
-            number: Digest.sha256(caller.token + Array(key.utf8)).bytes,
-            request: Digest.sha256(Array(http.uri.description.utf8) + content).hex, scope: scope)
-    }
-
-    /// Runs `work` once for each Idempotency-Key.
+    /// The operation that the Idempotency-Key names, for work that the portal can finish by itself.
     ///
-    /// - Parameters:
-    ///   - content: the body or its hash. A key must not be reused with other content.
-    ///   - scope: where the ledger shows the operation, if it signs one transaction.
-    /// - Returns: the resource that `work` returned, now or for an earlier request.
-    func once(
-        _ content: [UInt8], scope: Outbox.Scope? = nil, _ work: () async throws -> CreatedResource
-    ) async throws -> CreatedResource {
-        guard let operation = operation(content, scope: scope) else { return try await work() }
-        let reused = TokenProblem(
-            .unprocessableContent,
-            "This Idempotency-Key was already used for a different request; nothing was done.")
-        let outcome: Outbox.Outcome<CreatedResource>
-        do {
-            outcome = try await context.outbox.once(
-                operation, recovered: { CreatedResource(path: Resource.entry($0).path) }, work: work
-            )
-        } catch is Outbox.OtherRequest {
-            throw reused
-        }
-        switch outcome {
-        case .done(let created), .doneBefore(let created, isSameInput: true): return created
-        case .doneBefore(_, isSameInput: false): throw reused
-        case .running:
-            throw TokenProblem(
-                .conflict, "A request with this Idempotency-Key is running. Try again.")
-        }
+    /// - Parameter content: the body as the journal knows it.
+    func operation(
+        _ work: StoredWork, roles: KeyRoles, content: [UInt8], scope: JournalKey.Scope? = nil,
+        isMove: Bool = false
+    ) -> OperationRequest {
+        guard let key = idempotencyKey else { return OperationRequest(work.name, roles: roles) }
+        return context.outbox.request(
+            work, key: key, roles: roles, from: caller.account,
+            journal: journal(key, content, scope: scope, isMove: isMove))
+    }
+
+    /// The same for other work.
+    ///
+    /// - Parameter content: the body or its hash. A key must not be reused with other content.
+    func operation(
+        _ name: String, roles: KeyRoles, content: [UInt8], scope: JournalKey.Scope? = nil
+    ) -> OperationRequest {
+        guard let key = idempotencyKey else { return OperationRequest(name, roles: roles) }
+        return context.outbox.request(
+            name, key: key, input: Array((http.uri.query ?? "").utf8) + [0] + content, roles: roles,
+            from: caller.account, journal: journal(key, content, scope: scope, isMove: false))
+    }
+
+    private func journal(_ key: String, _ content: [UInt8], scope: JournalKey.Scope?, isMove: Bool)
+        -> JournalKey
+    {
+        JournalKey(
+            number: Digest.sha256(caller.token + Array(key.utf8)).bytes,
+            request: Digest.sha256(Array(http.uri.description.utf8) + content).hex, scope: scope,
+            isMove: isMove)
     }
 }

@@ -152,6 +152,11 @@ struct TokenRoutes: Sendable {
             return try await handle()
         } catch let problem as TokenProblem {
             return problem.response
+        } catch is KeyOfOtherRequest {
+            return TokenProblem(
+                .unprocessableContent,
+                "This Idempotency-Key was already used for a different request; nothing was done."
+            ).response
         } catch let failure as ClientFailure {
             return TokenProblem(
                 failure.isRefusal ? .conflict : .serviceUnavailable, "\(failure.reason.phrase)"

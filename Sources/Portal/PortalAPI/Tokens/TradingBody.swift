@@ -13,6 +13,14 @@ struct TradingBody {
     enum Kind {
         case transfer, redemption, reservation
 
+        var work: StoredWork.Kind {
+            switch self {
+            case .transfer: .transfer
+            case .redemption: .redemption
+            case .reservation: .reservation
+            }
+        }
+
         var action: ActionName {
             switch self {
             case .transfer: .trade
@@ -86,28 +94,10 @@ struct TradingBody {
 
     func text(of field: RequestField) -> String? { members[field] }
 
-    /// Nil for a reservation.
-    func move() throws -> (any MoveRequest)? {
-        switch kind {
-        case .transfer: try TransferRequest(parsing: text)
-        case .redemption: try RedemptionRequest(parsing: text)
-        case .reservation: nil
-        }
-    }
-
-    /// Checks the request with the workflow that forms and commands use.
-    ///
-    /// - Returns: one action for each transaction.
-    func actions(_ trading: Trading) async throws -> [AnyAction] {
-        do {
-            if let move = try move() { return try await move.actions(trading) }
-            return [try await trading.preview(ReservationRequest(parsing: text)).action]
-        } catch let invalid as InvalidRequest {
-            let reasons: [String: String] = kind.fields.compactMapValues {
-                invalid.problems[$0]?.description
-            }
-            throw TokenProblem(
-                .unprocessableContent, "The request is invalid; nothing was done.", fields: reasons)
-        }
+    /// Names the invalid fields as the body does.
+    func problem(_ invalid: InvalidRequest) -> TokenProblem {
+        TokenProblem(
+            .unprocessableContent, "The request is invalid; nothing was done.",
+            fields: kind.fields.compactMapValues { invalid.problems[$0]?.description })
     }
 }

@@ -76,6 +76,7 @@ package final class Restoration: Routine {
         guard begun.withLock({ $0 != found }) else { return }
         if !found.isLedgerComplete { try await store.pauseAllKeys() }
         try await store.endSessionsAndInvitations()
+        context.outbox.forgetInterrupted()
         try await store.write(
             "UPDATE webhook SET stopped = 'the portal was restored' WHERE stopped IS NULL",
             "DELETE FROM delivery WHERE webhook IS NOT NULL")

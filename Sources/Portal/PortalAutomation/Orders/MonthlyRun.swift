@@ -1,4 +1,6 @@
 import Client
+import Foundation
+import GRDB
 import Ledger
 import LedgerSchema
 import Localization
@@ -7,7 +9,7 @@ import Primitives
 import Wire
 import Workflows
 
-/// One month of an order that redeems or transfers, in as many transactions as its lots need.
+/// One month of an order that redeems or transfers.
 struct MonthlyRun {
     /// Longer than any outage after which an order resumes.
     private static let rememberedSeconds: UInt64 = 400 * 86_400
@@ -22,21 +24,39 @@ struct MonthlyRun {
     ///
     /// - Returns: nil if version 0.6.0 has already run this month.
     func plan() async throws -> UInt64? {
-        let operation = Outbox.Operation(number: order.number("plan \(order.publicKey.hex)"))
-        let plan: OrderAmount? = try await context.outbox.once(
-            operation, recovered: { _ in OrderAmount(0) }, work: computeAmount
-        ).result
-        if let nonce = plan?.nonce {
-            let next = try await client.nextNonce(of: order.publicKey).rawValue
+        let number: [UInt8] = order.number("plan \(order.publicKey.hex)")
+        guard let words = try await context.store.sentForm(number) else {
+            let amount: UInt64 = try await wasRun() ? 0 : terms.amount(of: available())
+            try await context.store.write(
+                """
+                INSERT OR REPLACE INTO sent_form
+                VALUES (\(Data(number)), \(String(amount)), \(context.clock.seconds))
+                """)
+            return amount
+        }
+        let stored: [UInt64] = words.compactMap { UInt64($0) }
+        // That version also stored the nonce that the month's only transaction would use.
+        if let nonce = stored.dropFirst().first {
+            let next: UInt64 = try await client.nextNonce(of: order.publicKey).rawValue
             if next > nonce, next >> 32 == 0 { return nil }
         }
-        return plan?.kilowattHours ?? 0
+        return stored.first ?? 0
     }
 
-    private func computeAmount() async throws -> OrderAmount {
-        // After a restore the first plan is lost, and a new one would count later energy.
-        if try await context.outbox.isOnLedger(step(0)) { return OrderAmount(0) }
-        return OrderAmount(terms.amount(of: try await available()))
+    /// Whether a restore has lost a run that the ledger does not know as an operation: one of
+    /// single steps, or one whose id has expired. The order's key signs nothing but its runs.
+    private func wasRun() async throws -> Bool {
+        if try await context.outbox.hasSingleSteps(journal) { return true }
+        let expired: UInt64 = context.clock.seconds - LedgerLimits.operationSeconds
+        guard order.next <= expired else { return false }
+        var isFound: Bool = false
+        try await client.forEach(.transactions(account: order.account, action: action)) { entry in
+            guard entry.time.rawValue >= order.next else { return false }
+            let isOwn: Bool = entry.signers.first?.publicKey == order.publicKey
+            isFound = isOwn && entry.time.rawValue <= expired
+            return !isFound
+        }
+        return isFound
     }
 
     /// Leaves a facility's energy to the order that requests its I-RECs, while a MWh can still
@@ -62,31 +82,16 @@ struct MonthlyRun {
         guard let goal = try await plan() else {
             return Phrase("The activity page has the details.")
         }
-        var lots: ArraySlice<DRECRange>?
-        var moved: UInt64 = 0
-        for number in 0... {
-            let outcome: Outbox.Outcome<OrderAmount>
-            do {
-                outcome = try await context.outbox.once(step(number), recovered: amount(of:)) {
-                    guard moved < goal else { return OrderAmount(0) }
-                    var rest =
-                        if let lots { lots } else {
-                            try await trading.choose(
-                                goal - moved, from: available(), for: terms, in: order.month)[...]
-                        }
-                    let ranges = Holdings.portion(of: &rest, upTo: goal - moved)
-                    lots = rest
-                    if !ranges.isEmpty { try await move(ranges, by: signer) }
-                    return OrderAmount(ranges.kilowattHours)
-                }
-            } catch ClientFailure.refused(let reason) where moved > 0 {
-                let progress = Phrase(
-                    "The order stopped after {moved} of {goal} kWh.",
-                    ["moved": moved, "goal": goal])
-                throw ClientFailure.refused(Phrase(sentences: [progress, reason.phrase]))
-            }
-            guard let count = outcome.result?.kilowattHours, count > 0 else { break }
-            moved += count
+        let own: AccountID = try await client.find(.key(order.publicKey))?.account ?? order.account
+        let operation: OperationRequest = context.outbox.request(
+            "monthly-order", key: "order \(order.id) \(order.publicKey.hex) \(order.month.ordinal)",
+            roles: .trading, from: own, journal: journal)
+        let moved: UInt64
+        do {
+            moved = try await terms.run(
+                goal, in: order.month, as: operation, by: signer, from: available)
+        } catch let invalid as InvalidRequest {
+            throw ClientFailure.refused(invalid.phrase)
         }
         let result: Phrase =
             moved > 0 ? try await summary(moved) : Phrase("There were no certificates.")
@@ -115,24 +120,16 @@ struct MonthlyRun {
         }
     }
 
-    private func step(_ number: Int) -> Outbox.Operation {
-        let action: ActionName = if case .redeem = terms.destination { .redeem } else { .trade }
-        return Outbox.Operation(
-            number: order.number("step \(number) \(order.publicKey.hex)"),
-            scope: Outbox.Scope(key: order.publicKey, account: order.account, action: action),
-            seconds: MonthlyRun.rememberedSeconds)
+    private var action: ActionName {
+        if case .redeem = terms.destination { .redeem } else { .trade }
     }
 
-    private func amount(of entry: LogIndex) async throws -> OrderAmount {
-        OrderAmount(try await client.kilowattHours(movedBy: entry))
-    }
-
-    private func move(_ ranges: [DRECRange], by signer: Signer) async throws {
-        do {
-            let action = try await trading.action(of: terms, moving: ranges, for: order.month)
-            _ = try await signer.submit(action, channel: .web)
-        } catch let invalid as InvalidRequest {
-            throw ClientFailure.refused(invalid.phrase)
-        }
+    private var journal: JournalKey {
+        var key: JournalKey = .init(
+            number: order.number("month \(order.publicKey.hex)"),
+            scope: .init(key: order.publicKey, account: order.account, action: action))
+        key.seconds = Self.rememberedSeconds
+        key.stepNumber = { [order] in order.number("step \($1) \(order.publicKey.hex)") }
+        return key
     }
 }

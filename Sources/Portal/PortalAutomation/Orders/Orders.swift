@@ -13,12 +13,14 @@ package struct Orders: Sendable {
 
     /// Stores an order with a new key.
     ///
+    /// - Parameter request: a repetition of it adds no second order.
     /// - Returns: whether the ledger has yet to confirm the key.
-    package func add(_ terms: OrderTerms, for account: AccountID, by signer: Signer) async throws
-        -> Bool
-    {
+    package func add(
+        _ terms: OrderTerms, for account: AccountID, by signer: Signer, as request: OperationRequest
+    ) async throws -> Bool {
         let transaction: String? = try await context.keys.issue(
-            terms.productLine == nil ? .trading : .attesting, at: StandingOrder.place, by: signer
+            terms.productLine == nil ? .trading : .attesting, at: StandingOrder.place, by: signer,
+            as: request
         ) { key in
             // A delegate's order has a key of the delegate, but belongs to the client.
             try await context.store.add(

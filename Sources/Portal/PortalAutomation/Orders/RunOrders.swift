@@ -121,7 +121,7 @@ final class RunOrders: Routine {
                 by: signer)
         case .request(let reservation, let programme, _):
             var names: [PhraseValue] = []
-            try await context.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes)) {
+            try await context.outbox.resuming(JournalKey(number: order.publicKey.bytes)) {
                 let requests = try await Trading(order.account, signer.client)
                     .dueRequests(of: LogIndex(reservation), programme: programme)
                 guard !requests.isEmpty else { return }

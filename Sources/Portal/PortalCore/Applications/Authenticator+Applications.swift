@@ -83,21 +83,32 @@ extension Authenticator {
     ///
     /// - Parameter signer: an admin key of the sponsor.
     package func register(_ application: Application, by signer: Signer) async throws -> AccountID {
-        // The account exists if only the response to an earlier attempt was lost.
-        if let account = try await account(of: application.publicKey) { return account }
+        let key: PublicKey = application.publicKey
+        let request: OperationRequest = context.outbox.request(
+            "admit", key: "admission \(key)", roles: .admin, from: signer.account)
+        _ = try await signer.run(request, channel: .web) { plan in
+            guard try await account(of: key) == nil else { return }
+            try await admit(application, by: signer, in: plan)
+        }
+        return try await client.get(.key(key)).account
+    }
+
+    private func admit(_ application: Application, by signer: Signer, in plan: Plan) async throws {
         if let request = application.request, let action = request.registration {
             guard request.expiry > context.clock.now else {
                 throw ClientFailure.refused(
                     Phrase("The application has expired. It is renewed when the applicant logs in.")
                 )
             }
-            return try await register(action, nil, by: signer)
+            plan.add(.registerAccount(action))
+            return
         }
+        // Without the applicant's consent in the action, the first key signs too.
         let place = Application.place(application.publicKey)
         guard let key = try await context.keys.open(application.seed, at: place) else {
             throw Refusal.codeUnknown
         }
-        return try await register(application.registration, key, by: signer)
+        plan.add(.registerAccount(application.registration), by: signer.joined(by: key))
     }
 
     /// Nil if the ledger does not know the key.
@@ -105,26 +116,18 @@ extension Authenticator {
         try await client.find(.key(key))?.account
     }
 
-    /// Registers an account. Its first key signs too, unless the action has its consent.
-    func register(
-        _ action: ProtoRegisterAccount, _ key: SigningKey?, by signer: Signer,
-        channel: ProtoChannel = .web
-    ) async throws -> AccountID {
-        let receipt = try await (key.map(signer.joined) ?? signer)
-            .submit(.registerAccount(action), channel: channel)
-        guard let account = receipt.events.first(V1.AccountRegistered.self)?.account else {
-            throw ClientFailure.failed(Phrase("The node did not report the new account’s number."))
-        }
-        return account
-    }
-
     /// Registers a client's account, and returns the invitation for its first user.
     ///
-    /// - Parameter roles: what the sponsor may do for it.
+    /// - Parameters:
+    ///   - roles: what the sponsor may do for it.
+    ///   - check: runs before each attempt, and not for a request that is done.
+    /// - Returns: no invitation if an earlier run has registered the account.
     package func register(
         _ request: AccountRequest, for name: String, lending roles: KeyRoles, by signer: Signer,
-        channel: ProtoChannel = .web
-    ) async throws -> (account: AccountID, code: String) {
+        channel: ProtoChannel = .web,
+        as operation: OperationRequest = .init("register", roles: .admin),
+        check: () async throws -> Void = {}
+    ) async throws -> (account: AccountID, code: String?) {
         let key = try KeyFile.random()
         let takeover = try KeyFile.random()
         let action = ProtoRegisterAccount.with {
@@ -138,20 +141,30 @@ extension Authenticator {
                 $0.delegateRoles = roles.rawValue
             }
         }
-        // Stored before signing, so that a crash in between loses no key.
-        try await store.add(
-            FirstPerson(
-                publicKey: key.publicKey, sponsor: signer.account, name: name,
-                seed: context.keys.seal(key, at: FirstPerson.place(key.publicKey, "seed")),
-                takeover: context.keys.seal(
-                    takeover, at: FirstPerson.place(key.publicKey, "takeover"))))
+        let person: FirstPerson = .init(
+            publicKey: key.publicKey, sponsor: signer.account, name: name,
+            seed: context.keys.seal(key, at: FirstPerson.place(key.publicKey, "seed")),
+            takeover: context.keys.seal(takeover, at: FirstPerson.place(key.publicKey, "takeover")))
+        let receipt: FinalReceipt
         do {
-            let account = try await register(action, key, by: signer, channel: channel)
-            return (account, try await keep(key, of: account, for: name, by: signer))
+            receipt = try await signer.run(operation, channel: channel) { plan in
+                try await check()
+                // Stored before signing, so that a crash in between loses no key.
+                if try await store.firstPerson(key.publicKey) == nil { try await store.add(person) }
+                plan.add(.registerAccount(action), by: signer.joined(by: key))
+            }.firstReceipt()
         } catch ClientFailure.refused(let reason) {
             try await store.forgetFirstPerson(key.publicKey)
             throw ClientFailure.refused(reason)
         }
+        guard let id = receipt.events.first(V1.AccountRegistered.self)?.account else {
+            throw ClientFailure.failed(Phrase("The node did not report the new account’s number."))
+        }
+        guard try await account(of: key.publicKey) == id else {
+            try await store.forgetFirstPerson(key.publicKey)
+            return (id, nil)
+        }
+        return (id, try await keep(key, of: id, for: name, by: signer))
     }
 
     /// Replaces a first user's invitation; nil if the user has joined or has another sponsor.

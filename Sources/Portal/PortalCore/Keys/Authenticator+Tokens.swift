@@ -33,18 +33,23 @@ extension Authenticator {
     /// - Parameters:
     ///   - seconds: the token's lifetime; nil for no expiry.
     ///   - signer: an admin key of the account.
+    /// - Returns: nil for a repeated request, since the token is stored nowhere.
     package func makeToken(
-        _ name: String, _ roles: KeyRoles, seconds: UInt64?, by signer: Signer
-    ) async throws -> Granted {
+        _ name: String, _ roles: KeyRoles, seconds: UInt64?, by signer: Signer,
+        as request: OperationRequest? = nil
+    ) async throws -> Granted? {
+        var isNew: Bool = false
         let secret = Seal.random()
         let (id, opener) = Authenticator.halves(of: secret)
         let now: UInt64 = context.clock.seconds
         let transaction: String? = try await context.keys.issue(
-            roles, at: Token.place, under: opener, by: signer
+            roles, at: Token.place, under: opener, by: signer, as: request
         ) { key in
+            isNew = true
             try await store.add(
                 Token(id: id, key: key, name: name, ends: seconds.map { now + $0 }), at: now)
         }
+        guard isNew else { return nil }
         return Granted(secret: Authenticator.tokenPrefix + secret.hex, transaction: transaction)
     }
 

@@ -62,42 +62,78 @@ package struct Keyring: Sendable {
     ///   - place: the row that will hold the key.
     ///   - secret: encrypts the key instead of `portal.key`.
     ///   - replacing: valid keys that the same transaction removes.
+    ///   - request: a repetition of it adds no second key.
     ///   - persist: stores the encrypted key. After a refusal the store forgets it again.
     /// - Returns: the transaction, if it is not final yet.
     package func issue(
         _ roles: KeyRoles, at place: (PublicKey) -> Seal.Place, under secret: [UInt8]? = nil,
         replacing: [PublicKey] = [], by signer: Signer, channel: ProtoChannel = .web,
-        persist: (PersonKey) async throws -> Void
+        as request: OperationRequest? = nil, persist: (PersonKey) async throws -> Void
     ) async throws -> String? {
-        let key: SigningKey = try KeyFile.random()
+        let key: SigningKey = try request.map { try self.key(of: $0, signer) } ?? KeyFile.random()
         let seed: [UInt8] = Seal.encrypt(key.seed, secret ?? portalKey, at: place(key.publicKey))
-        try await persist(PersonKey(publicKey: key.publicKey, account: signer.account, seed: seed))
+        var isStored: Bool = false
         do {
-            try await grant(key, roles, replacing: replacing, by: signer, channel: channel)
+            try await grant(key, roles, replacing: replacing, by: signer, channel, as: request) {
+                guard !isStored else { return }
+                // An interrupted run may have stored it under a secret that nobody has seen.
+                if request != nil { try await store.forget(key.publicKey) }
+                try await persist(
+                    PersonKey(publicKey: key.publicKey, account: signer.account, seed: seed))
+                isStored = true
+            }
             return nil
         } catch ClientFailure.unsettled(let transaction, _) {
             return transaction
-        } catch let failure as ClientFailure where failure.isRefusal {
+        } catch let failure as ClientFailure where failure.isRefusal && isStored {
             try await store.forget(key.publicKey)
             throw failure
         }
+    }
+
+    /// The key that a request adds. It is the same for each repetition by the same user.
+    package func key(of request: OperationRequest, _ signer: Signer) throws -> SigningKey {
+        let source: [UInt8] = try signer.storableKey().seed + Array(request.key.utf8)
+        guard let key = SigningKey(seed: Digest.keyed(portalKey, over: source).bytes) else {
+            throw ClientFailure.failed("cannot create a key")
+        }
+        return key
     }
 
     /// Removes a key from the ledger, if it is still valid there.
     package func revoke(_ key: PublicKey, by signer: Signer, channel: ProtoChannel = .web)
         async throws
     {
-        guard try await client.validKey(key) != nil else { return }
-        _ = try await signer.submit(
-            .changeKeys(.with { $0.remove = [Data(key.bytes)] }), channel: channel)
+        _ = try await signer.run(OperationRequest("revoke-key", roles: .admin), channel: channel) {
+            guard try await client.validKey(key) != nil else { return }
+            $0.add(.changeKeys(.with { $0.remove = [Data(key.bytes)] }))
+        }
     }
 
     /// Adds a key to an account; the key signs too. The same transaction removes the keys of
     /// expired invitations and tokens, since an account has room for only a few.
+    ///
+    /// - Parameter prepare: runs before anything is signed, unless the ledger has the key.
     func grant(
         _ key: SigningKey, _ roles: KeyRoles, replacing: [PublicKey] = [], by signer: Signer,
-        channel: ProtoChannel = .web
+        _ channel: ProtoChannel = .web, as request: OperationRequest? = nil,
+        prepare: () async throws -> Void = {}
     ) async throws {
+        let operation: OperationRequest = request ?? .init("add-key", roles: .admin)
+        let done: FinishedOperation<[PublicKey]> = try await signer.run(operation, channel: channel)
+        { plan in
+            guard try await client.find(.key(key.publicKey)) == nil else { return [] }
+            try await prepare()
+            return try await add(key, roles, replacing: replacing, by: signer, to: plan)
+        }
+        try await store.retire(done.value ?? [], of: signer.account)
+    }
+
+    /// - Returns: the expired keys that the step removes.
+    private func add(
+        _ key: SigningKey, _ roles: KeyRoles, replacing: [PublicKey], by signer: Signer,
+        to plan: Plan
+    ) async throws -> [PublicKey] {
         var added = [(key: key, roles: roles)]
         // An administrator adds one at the first upload. Others cannot, so they get it now.
         if Self.needsUploadKey(roles), !roles.contains(.admin) {
@@ -118,8 +154,7 @@ package struct Keyring: Sendable {
         var action = ProtoChangeKeys()
         action.add = added.map { ProtoKeyGrant($0.key.publicKey, $0.roles) }
         action.remove = removed.map { Data($0.bytes) }
-        _ = try await added.reduce(signer) { $0.joined(by: $1.key) }
-            .submit(.changeKeys(action), channel: channel)
-        try await store.retire(Array(expired), of: signer.account)
+        plan.add(.changeKeys(action), by: added.reduce(signer) { $0.joined(by: $1.key) })
+        return Array(expired)
     }
 }

@@ -32,12 +32,31 @@ package struct Authenticator: Sendable {
     package func invite(
         _ name: String, _ roles: KeyRoles, by signer: Signer, channel: ProtoChannel
     ) async throws -> Granted {
+        try await invitation(for: name, roles, by: signer, channel, as: nil).granted
+    }
+
+    /// The same for a form. Nil if it is repeated, since the secret is stored nowhere.
+    package func invite(
+        _ name: String, _ roles: KeyRoles, by signer: Signer, as request: OperationRequest
+    ) async throws -> Granted? {
+        let (granted, isNew) = try await invitation(for: name, roles, by: signer, .web, as: request)
+        return isNew ? granted : nil
+    }
+
+    private func invitation(
+        for name: String, _ roles: KeyRoles, by signer: Signer, _ channel: ProtoChannel,
+        as request: OperationRequest?
+    ) async throws -> (granted: Granted, isNew: Bool) {
         let secret: [UInt8] = Seal.random()
+        var isNew: Bool = false
         let transaction: String? = try await context.keys.issue(
             roles, at: PersonKey.place, under: Authenticator.halves(of: secret).key, by: signer,
-            channel: channel
-        ) { try await addInvitation($0, for: name, secret: secret) }
-        return Granted(secret: secret.hex, transaction: transaction)
+            channel: channel, as: request
+        ) { key in
+            try await addInvitation(key, for: name, secret: secret)
+            isNew = true
+        }
+        return (Granted(secret: secret.hex, transaction: transaction), isNew)
     }
 
     /// An invitation or token, which works once its key is on the ledger.

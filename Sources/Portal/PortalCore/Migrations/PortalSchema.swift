@@ -105,5 +105,8 @@ package enum PortalSchema {
         migrator.registerMigration("26: paused keys, recent passwords") { db in
             for change in accessChanges { try db.execute(sql: change) }
         }
+        migrator.registerMigration("27: requests by their keys") { db in
+            for table in requestTables { try db.execute(sql: table) }
+        }
     }
 }

@@ -7,8 +7,8 @@ import Synchronization
 
 /// Lets any request continue in the background once its sender has waited long enough.
 ///
-/// Nothing is stored, since the work holds its user's key. If a restart interrupts it, the
-/// ``Outbox`` makes sending it again safe.
+/// Nothing is stored here. If a restart interrupts the work, the ``Outbox`` finishes it or makes
+/// sending it again safe.
 package final class LongRequests: Service {
     /// The state of a request when its sender stops waiting.
     package enum Outcome<Value: Sendable>: Sendable {

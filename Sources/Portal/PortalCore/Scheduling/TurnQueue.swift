@@ -1,3 +1,4 @@
+import FairShares
 import Synchronization
 
 /// Lets a few tasks at a time work on each subject, in the order of their arrival. Unlike
@@ -8,6 +9,8 @@ package final class TurnQueue<Subject: Hashable & Sendable>: Sendable {
     private let tickets: Mutex<[Subject: [Int]]> = Mutex([:])
 
     package init(width: Int) { self.width = width }
+
+    func isBusy(_ subject: Subject) -> Bool { tickets.withLock { $0[subject] != nil } }
 
     func hasWaiting(_ subject: Subject) -> Bool {
         tickets.withLock { $0[subject, default: []].count > width }
@@ -25,7 +28,7 @@ package final class TurnQueue<Subject: Hashable & Sendable>: Sendable {
             }
         }
         while !tickets.withLock({ $0[subject, default: []].prefix(width).contains(ticket) }) {
-            try await Task.sleep(for: .milliseconds(50))
+            try await Turn.waiting { try await Task.sleep(for: .milliseconds(50)) }
         }
         return try await work()
     }

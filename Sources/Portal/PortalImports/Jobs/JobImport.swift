@@ -42,7 +42,7 @@ package struct JobImport: ChildTask {
                 Phrase("Only an account's own users can send files for its clients."))
         }
         // The encrypted key differs each time that a job is started.
-        let operation: Outbox.Operation = Outbox.Operation(number: Digest.sha256(sealed).bytes)
+        let operation: JournalKey = JournalKey(number: Digest.sha256(sealed).bytes)
         try await context.outbox.resuming(operation) {
             try await record(job, context.signer(job.account, key))
         }

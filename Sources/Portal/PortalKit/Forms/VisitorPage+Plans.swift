@@ -3,7 +3,7 @@ package import FormData
 package import Ledger
 package import Markup
 import PortalCore
-import Wire
+package import Wire
 package import Workflows
 
 extension VisitorPage {
@@ -13,8 +13,20 @@ extension VisitorPage {
         _ name: String, _ roles: KeyRoles, _ values: FormValues, by other: Signer? = nil,
         _ procedure: (Plan) async throws -> Value
     ) async throws -> FinishedOperation<Value> {
-        let request: OperationRequest = .init(name, key: values.filled("number"), roles: roles)
-        return try await (other ?? signer).run(request, channel: .web, procedure)
+        try await (other ?? signer).run(
+            operation(name, values, roles: roles), channel: .web, procedure)
+    }
+
+    /// The same for one action. A repetition gets the same receipt.
+    ///
+    /// - Parameter action: reads and checks. It runs again after a lost race.
+    @discardableResult
+    package func record(
+        _ values: FormValues, _ roles: KeyRoles, by other: Signer? = nil,
+        _ action: () async throws -> ProtoTransactionBody.OneOf_Action
+    ) async throws -> FinalReceipt {
+        try await carryOut("action", roles, values, by: other) { $0.add(try await action()) }
+            .firstReceipt()
     }
 
     /// The same for a plan that words its own result.

@@ -72,17 +72,18 @@ extension VisitorPage {
         }
         do {
             var number: LogIndex?
+            let seen: String? = values.filled(ConfirmationPage.previewName)
+            let work: StoredWork = .init(procedure, text, files: files, seen: seen)
             let state: FormState = try await submit(values, .procedures) {
-                try await requireSamePreview(of: procedure, text, as: values)
-                let outcome: Business.Outcome = try await business.perform(
-                    procedure, text, files: files)
+                let outcome: Business.Outcome = try await work.perform(
+                    as: operation(work, values, roles: procedure.roles), by: business)
                 number = outcome.number
                 return HTML(outcome.message)
             }
             guard state.hasSucceeded else { return try await refuse(state) }
             return redirect(to: next(procedure, number) ?? path, saying: state.notice)
-        } catch let new as ChangedPreview {
-            return preview(procedure, new.effects, values, files, at: path) ?? .redirect(path)
+        } catch let new as ChangedConsequences {
+            return preview(procedure, new.consequences, values, files, at: path) ?? .redirect(path)
         }
     }
 
@@ -90,16 +91,6 @@ extension VisitorPage {
         var values: FormValues = values
         values.set(pages.files.keep(files, for: visitor.key.publicKey), as: KeptFiles.name)
         return values
-    }
-
-    private func requireSamePreview(
-        of procedure: Procedure, _ text: @escaping RequestText, as values: FormValues
-    ) async throws {
-        guard let seen = values.filled(ConfirmationPage.previewName),
-            let effects = try await business.consequences(of: procedure, text),
-            effects.fingerprint != seen
-        else { return }
-        throw ChangedPreview(effects: effects)
     }
 
     /// Nil for a procedure that needs no confirmation.
@@ -125,28 +116,6 @@ extension VisitorPage {
         page.status = .unprocessableContent
         return .page(page)
     }
-
-    /// Runs one transaction of a longer task once, also after a kill.
-    package func once(_ name: String, _ work: () async throws -> LogIndex) async throws -> LogIndex
-    {
-        let operation: Outbox.Operation = Outbox.Operation(
-            number: Digest.sha256(Array(name.utf8)).bytes, seconds: PortalStore.applicationSeconds)
-        let outcome: Outbox.Outcome<LogIndex> = try await context.outbox.once(
-            operation, recovered: { $0 }, work: work)
-        guard let entry = outcome.result else {
-            throw ClientFailure.failed(Phrase("This form is already being sent."))
-        }
-        return entry
-    }
-}
-
-/// A confirmed procedure would now have other effects than its user has read.
-private struct ChangedPreview: Error {
-    let effects: Phrase
-}
-
-extension Phrase {
-    fileprivate var fingerprint: String { Digest.sha256(Array(description.utf8)).hex }
 }
 
 extension Procedure {

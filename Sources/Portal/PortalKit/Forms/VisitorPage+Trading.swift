@@ -1,5 +1,6 @@
 import Client
 package import FormData
+import Localization
 package import Markup
 import PortalCore
 package import Workflows
@@ -7,9 +8,9 @@ package import Workflows
 extension VisitorPage {
     package var trading: Trading { Trading(visitor.account, client) }
 
-    /// Does a form's work once, however often the form is sent.
+    /// Does a form's work, which is an operation.
     ///
-    /// Checks belong inside `work`: after a success they might fail, and hide that it is done.
+    /// Checks belong inside its plan: after a success they might fail, and hide that it is done.
     ///
     /// - Parameters:
     ///   - field: the field beside which a refusal appears; nil for the top of the page.
@@ -19,9 +20,7 @@ extension VisitorPage {
         _ values: FormValues, _ names: FieldNames = FieldNames([:]), refusalAt field: String? = nil,
         _ work: () async throws -> HTML
     ) async throws -> FormState {
-        try await check(values, names, refusalAt: field) {
-            try await once(values) { .done(try await work()) }
-        }
+        try await check(values, names, refusalAt: field) { .done(try await work()) }
     }
 
     /// The same for work that changes nothing, and so may be repeated.
@@ -35,6 +34,8 @@ extension VisitorPage {
             return state
         } catch let invalid as InvalidRequest {
             return names.state(values, invalid)
+        } catch is KeyOfOtherRequest {
+            return FormState(values: values, notice: .notice(HTML(Phrase.formUsed), .bad))
         } catch ClientFailure.refused(let reason) {
             if let field { return FormState(values: values, problems: [field: reason.localized]) }
             return FormState(values: values, notice: .notice(HTML(reason.phrase), .bad))

@@ -39,6 +39,8 @@ extension PortalAnswer {
         switch error {
         case ClientFailure.refused(let reason):
             self = .problem(Phrase("Refused by the ledger"), HTML(reason.phrase), .conflict)
+        case is KeyOfOtherRequest:
+            self = .problem(Phrase("It was already sent"), HTML(Phrase.formUsed), .conflict)
         case ClientFailure.unsettled(let transaction, _):
             self = .redirect(.pendingTransaction(transaction))
         case ClientFailure.failed(let reason):

@@ -2,7 +2,6 @@ package import Client
 import Ledger
 package import Markup
 package import PortalCore
-package import Wire
 
 /// A page, or a part of one, that works for a visitor's account.
 package protocol VisitorPage: Sendable {
@@ -20,11 +19,6 @@ extension VisitorPage {
     package var signer: Signer { context.signer(visitor.account, visitor.key) }
     /// Signs for the person's own account, whichever one the person works for.
     package var ownSigner: Signer { context.signer(visitor.own, visitor.key) }
-
-    @discardableResult
-    package func signed(_ action: ProtoTransactionBody.OneOf_Action) async throws -> FinalReceipt {
-        try await signer.submit(action, channel: .web)
-    }
 }
 
 extension HTML {

@@ -223,10 +223,9 @@ package struct CasesPage: VisitorPage {
                 "subject": Phrase("Report about {subject}", ["subject": report.about]).localized,
                 "about": report.about, "note": report.text,
             ]
-            path = .caseThread(
-                try await once("report \(id) \(report.time)") {
-                    try await business.openCase(fields, to: readers)
-                })
+            let request: OperationRequest = operation(
+                "case", key: "report \(id) \(report.time)", roles: .all)
+            path = .caseThread(try await business.openCase(fields, to: readers, as: request))
         }
         try await store.deleteReport(id)
         return .redirect(path)

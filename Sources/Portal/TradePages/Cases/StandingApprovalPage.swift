@@ -35,11 +35,16 @@ struct StandingApprovalPage: VisitorPage {
         guard mayChange else { throw UnreadableDocument(.forbidden) }
         return try await submit(values, .procedures) {
             let line: ProductLine? = values["do"] == Self.give ? try await announce(values) : nil
-            for order in try await orders() { try await Orders(context).end(order, by: ownSigner) }
+            let request: OperationRequest = operation("order", values, roles: .admin)
+            let new: PublicKey = try context.keys.key(of: request, ownSigner).publicKey
+            for order in try await orders() where order.publicKey != new {
+                try await Orders(context).end(order, by: ownSigner)
+            }
             guard let line else {
                 return tr("The standing approval has ended. Its devices stay approved.")
             }
-            _ = try await Orders(context).add(.approve(line), for: visitor.account, by: ownSigner)
+            _ = try await Orders(context).add(
+                .approve(line), for: visitor.account, by: ownSigner, as: request)
             return HTML(line.sentence)
         }
     }

@@ -23,23 +23,22 @@ enum CertificateForm: String {
 
     init?(_ values: FormValues) { self.init(rawValue: values["deed"]) }
 
-    static func request(_ values: FormValues) throws -> any MoveRequest {
-        let text = names.text(in: values)
-        return switch CertificateForm(values) {
-        case .redeem: try RedemptionRequest(parsing: text)
-        case .transfer: try TransferRequest(parsing: text)
-        case .withdraw: try WriteOffRequest(parsing: text)
-        case nil: throw noAction
+    var work: StoredWork.Kind {
+        switch self {
+        case .redeem: .redemption
+        case .transfer: .transfer
+        case .withdraw: .writeOff
         }
     }
 
     static func preview(_ values: FormValues, _ trading: Trading) async throws -> CertificateReview
     {
-        switch try request(values) {
-        case let request as RedemptionRequest: .redeem(try await trading.preview(request))
-        case let request as TransferRequest: .transfer(try await trading.preview(request))
-        case let request as WriteOffRequest: .withdraw(try await trading.preview(request))
-        default: throw noAction
+        let text: RequestText = names.text(in: values)
+        return switch CertificateForm(values) {
+        case .redeem: .redeem(try await trading.preview(RedemptionRequest(parsing: text)))
+        case .transfer: .transfer(try await trading.preview(TransferRequest(parsing: text)))
+        case .withdraw: .withdraw(try await trading.preview(WriteOffRequest(parsing: text)))
+        case nil: throw noAction
         }
     }
 

@@ -28,6 +28,7 @@ struct CertificateReviewView {
     let model: CertificateReview
     let holder: String
     let values: FormValues
+    var hasChanged: Bool = false
 
     var answer: PortalAnswer {
         let names = ["deed"] + CertificateForm.names.all
@@ -43,12 +44,17 @@ struct CertificateReviewView {
             LogIndex(argument: values["sale"]).map { .sale($0) }
             ?? (values.filled("drecs") == nil
                 ? .certificates : .registryCertificates)
+        // An amount may take other D-RECs than these, if they have the same consequences.
+        let seen: String =
+            values.filled("drecs") == nil ? model.certificates.consequences.fingerprint : ""
+        let fields: [HTML] = names.map { .hidden($0, $0 == "drecs" ? ranges : values[$0]) }
         return ConfirmationPage.review(
             """
+            \(hasChanged ? ConfirmationPage.changeNotice : .empty)\
             <p class="lead">\(wording.summary)</p>\(facts)\(warning)\(advice)\
             \(transactions > 1 ? HTML.notice(several, .waiting) : .empty)
             <p>\(tr("This is permanent and cannot be undone."))</p>
-            """, values, sending: names.map { .hidden($0, $0 == "drecs" ? ranges : values[$0]) },
+            """, values, sending: fields + [.hidden(ConfirmationPage.previewName, seen)],
             to: .signCertificates, wording.button, place: .certificates,
             back: values.address(form, names))
     }

@@ -1,6 +1,7 @@
 import Client
 import FormData
 import HTTPTypes
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -22,12 +23,14 @@ struct CertificatesPage: VisitorPage {
         return .page(view.page)
     }
 
-    func review(_ values: FormValues) async throws -> PortalAnswer {
+    /// - Parameter hasChanged: whether the user has confirmed other consequences.
+    func review(_ values: FormValues, hasChanged: Bool = false) async throws -> PortalAnswer {
         guard isTrader else { return try await page() }
         do {
             let review = try await CertificateForm.preview(values, trading)
-            return CertificateReviewView(model: review, holder: visitor.accountName, values: values)
-                .answer
+            return CertificateReviewView(
+                model: review, holder: visitor.accountName, values: values, hasChanged: hasChanged
+            ).answer
         } catch let invalid as InvalidRequest {
             let form = CertificateForm.names.state(values, invalid)
             // Only a sale's form and the forms for registry certificates name ranges.
@@ -39,42 +42,27 @@ struct CertificatesPage: VisitorPage {
 
     /// Signs a reviewed form once, however often it is sent.
     func sign(_ values: FormValues) async throws -> PortalAnswer {
-        guard let number = [UInt8](hex: values["number"]), number.count == 16 else {
+        guard [UInt8](hex: values["number"])?.count == 16, let form = CertificateForm(values) else {
             return try await page()
         }
-        // A user who goes back to the review sees other certificates under the same form number.
-        let fields: [String] = (["deed"] + CertificateForm.names.all.sorted()).map { values[$0] }
-        let input: String = values.filled("drecs") ?? fields.joined(separator: "\n")
-        let operation: Outbox.Operation = Outbox.Operation(
-            number: number, request: String(Digest.sha256(Array(input.utf8)).hex.prefix(16)))
-        var actions: [AnyAction] = []
-        func submit() async throws -> ReceiptResult {
-            actions = try await CertificateForm.request(values).actions(trading)
-            return ReceiptResult(entry: try await signed(actions[0]).index)
-        }
+        let work: StoredWork = .init(
+            form.work, CertificateForm.names.text(in: values),
+            seen: values.filled(ConfirmationPage.previewName))
         do {
-            switch try await context.outbox.once(
-                operation, recovered: { ReceiptResult(entry: $0) }, work: submit)
-            {
-            case .done(let receipt), .doneBefore(let receipt, isSameInput: true):
-                let entries: [LogIndex] = try await context.outbox.finishMove(
-                    CertificateForm.request(values), planned: actions, after: receipt.entry,
-                    of: operation, by: signer, channel: .web)
-                let first: PortalURL = .receipt(receipt.entry)
-                return .redirect(entries.count > 1 ? first.with("of", "\(entries.count)") : first)
-            case .doneBefore(let receipt, isSameInput: false):
-                return .redirect(.receipt(receipt.entry).with("before", "yes"))
-            case .running: return .page(ReceiptView.inProgress.page)
-            }
+            let done: FinishedOperation<Void> = try await work.trade(
+                as: operation(work, values, roles: .trading), by: signer, channel: .web)
+            let first: PortalURL = .receipt(try done.firstReceipt().index)
+            let count: Int = done.receipts.count
+            return .redirect(count > 1 ? first.with("of", "\(count)") : first)
+        } catch let other as KeyOfOtherRequest {
+            guard let entry = other.entry else { throw other }
+            return .redirect(.receipt(entry).with("before", "yes"))
+        } catch is ChangedConsequences {
+            var request: FormValues = values
+            request.set([], as: "drecs")
+            return try await review(request, hasChanged: true)
         } catch let invalid as InvalidRequest {
             return try await page(CertificateForm.names.state(values, invalid))
-        } catch let interruption as MoveInterrupted {
-            return .page(ReceiptView.interrupted(interruption).page)
-        } catch let failure as ClientFailure {
-            let request: any MoveRequest = try CertificateForm.request(values)
-            guard let interruption = await MoveInterrupted(pending: failure, of: request, trading)
-            else { throw failure }
-            return .page(ReceiptView.interrupted(interruption).page)
         }
     }
 }

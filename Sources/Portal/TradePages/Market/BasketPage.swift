@@ -165,10 +165,14 @@ struct BasketPage: VisitorPage {
         }
         let terms: OrderTerms = .request(
             reservation: reservation.rawValue, programme: programme.number, .monthly)
-        guard try await !store.orders(of: visitor.account).contains(where: { $0.terms == terms })
-        else { return }
+        let request: OperationRequest = operation(
+            "order", key: "order for \(reservation)", roles: .admin)
+        let own: PublicKey = try context.keys.key(of: request, ownSigner).publicKey
+        let orders: [StandingOrder] = try await store.orders(of: visitor.account)
+        guard !orders.contains(where: { $0.terms == terms && $0.publicKey != own }) else { return }
         do {
-            _ = try await Orders(context).add(terms, for: visitor.account, by: ownSigner)
+            _ = try await Orders(context).add(
+                terms, for: visitor.account, by: ownSigner, as: request)
         } catch ClientFailure.refused {
             // The account has no room for another key. The sale's page says how to request by hand.
         }
@@ -192,7 +196,8 @@ struct BasketPage: VisitorPage {
             billing: values.exact("billing"), note: values.exact("note"),
             order: values["orderNumber"]
         )
-        let request: OperationRequest = .init("basket", key: item.id, roles: .trading)
+        let request: OperationRequest = operation(
+            "basket", key: "request \(item.id)", roles: .trading)
         let finished: FinishedOperation<Plan.Step> = try await signer.run(request, channel: .web) {
             try await PurchaseSteps(business: business, plan: $0).add(item.purchase, details)
         }

@@ -1,5 +1,6 @@
 import Client
 import FormData
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -61,8 +62,10 @@ struct MarketPage: VisitorPage {
             }
         }
         let result = try await submit(values, names) {
-            _ = try await review(request)
-            try await signed(action.wrap(request))
+            try await record(values, .trading) {
+                _ = try await review(request)
+                return action.wrap(request)
+            }
             return done
         }
         return try await page(result)

@@ -1,5 +1,6 @@
 import Client
 import FormData
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -45,8 +46,11 @@ struct OfferPage: VisitorPage {
             $0.atMost = UInt64(millionth: values["total"]) ?? 0
         }
         return try await submit(values) {
-            try await trading.preview(purchase)
-            let range = try await signed(.buy(purchase)).events.first(V1.Sold.self)?.range
+            let receipt: FinalReceipt = try await record(values, .trading) {
+                try await trading.preview(purchase)
+                return .buy(purchase)
+            }
+            let range = receipt.events.first(V1.Sold.self)?.range
             let link = range.map { HTML.link("/drecs/\($0)", HTML($0.shortName)) } ?? .empty
             return tr("They are yours: {certificates}.", ["certificates": link]) + " "
                 + tr(
@@ -59,8 +63,10 @@ struct OfferPage: VisitorPage {
         let (change, problems) = try await MarketActions.extend.read(values, client)
         guard problems.isEmpty else { return FormState(values: values, problems: problems) }
         return try await submit(values, refusalAt: "until") {
-            try await trading.check(change)
-            try await signed(.extendOffer(change))
+            try await record(values, .trading) {
+                try await trading.check(change)
+                return .extendOffer(change)
+            }
             return tr("The offer now ends on {day}.", ["day": HTML.date(Timestamp(change.until))])
         }
     }
@@ -69,7 +75,7 @@ struct OfferPage: VisitorPage {
         let (change, problems) = try await MarketActions.reduce.read(values, client)
         guard problems.isEmpty else { return FormState(values: values, problems: problems) }
         return try await submit(values, refusalAt: "units") {
-            try await signed(.reduceOffer(change))
+            try await record(values, .trading) { .reduceOffer(change) }
             return tr(
                 "You withdrew {count} unit from the offer.",
                 plural: "You withdrew {count} units from the offer.", count: change.units)
@@ -78,7 +84,7 @@ struct OfferPage: VisitorPage {
 
     private func withdraw(_ offer: UInt64, _ values: FormValues) async throws -> FormState {
         try await submit(values) {
-            try await signed(.withdrawOffer(.with { $0.offer = offer }))
+            try await record(values, .trading) { .withdrawOffer(.with { $0.offer = offer }) }
             return tr("The offer has ended.")
         }
     }

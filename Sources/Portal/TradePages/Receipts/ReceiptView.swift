@@ -11,11 +11,8 @@ enum ReceiptView {
     case final(LogIndex, summary: Phrase, isRedemption: Bool, wasRepeated: Bool)
     /// A move of certificates that took several transactions.
     case several(transactions: UInt64)
-    case interrupted(MoveInterrupted)
     case pending
     case refused(Phrase)
-    /// Another request is still processing the same form.
-    case inProgress
     case unknownTransaction
     case unknownEntry
 
@@ -42,25 +39,11 @@ enum ReceiptView {
                 "All certificates were moved, in {count} transactions.", ["count": count])
             return card(
                 Phrase("Done"), .task(.check, .good, summary, tr("It is signed, and final.")))
-        case .interrupted(let interruption):
-            let advice: HTML =
-                interruption.isTemporary
-                ? tr("Reload this page to move the rest. Nothing is moved twice.")
-                : tr(
-                    "Check <a>your certificates</a> before you move the rest.", link: .certificates)
-            return .problem(
-                Phrase("Only partly done"), "<p>\(interruption.phrase)</p><p>\(advice)</p>",
-                .conflict)
         case .pending: return pendingPage
         case .refused(let reason):
             return .problem(
                 Phrase("Refused by the ledger"),
                 "<p>\(reason)</p><p>\(tr("Nothing was changed."))</p>", .conflict)
-        case .inProgress:
-            let advice = tr(
-                "The outcome is not known yet. Check <a>your certificates</a> before you retry.",
-                link: .certificates)
-            return .problem(Phrase("It was already sent"), advice, .conflict)
         case .unknownTransaction:
             let advice = tr(
                 """

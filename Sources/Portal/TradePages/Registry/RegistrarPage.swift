@@ -101,16 +101,13 @@ struct RegistrarPage: VisitorPage {
                 form.problems["acceptDay"] = doubt.localized
                 return try await page(of: id, form)
             }
-            let notice = try await once(values) {
-                var signer = signer
-                signer.isConfirmed = values["accept"] == "yes"
-                try await carryOut("record-registry", .attesting, values, by: signer) {
-                    try await trading.requireIssuedIfCancelled(decision)
-                    $0.add(action)
-                }
-                return .done(tr("It is on the ledger."))
+            var signer = signer
+            signer.isConfirmed = values["accept"] == "yes"
+            try await carryOut("record-registry", .attesting, values, by: signer) {
+                try await trading.requireIssuedIfCancelled(decision)
+                $0.add(action)
             }
-            return try await page(FormState(notice: notice))
+            return try await page(FormState(notice: .done(tr("It is on the ledger."))))
         } catch let invalid as InvalidRequest {
             form = names.state(values, invalid)
         } catch let doubt as Unconfirmed {

@@ -1,5 +1,6 @@
 import Client
 import FormData
+import Ledger
 import LedgerSchema
 import Localization
 import Markup
@@ -44,7 +45,7 @@ struct RegistryCertificatesPage: VisitorPage {
     private func request(_ values: FormValues) async throws -> PortalAnswer {
         let result = try await submit(values) {
             let request = try RegistryRequest(parsing: Self.names.text(in: values))
-            try await signed(trading.action(for: request))
+            try await record(values, .trading) { try await trading.action(for: request) }
             let warning: HTML? = try await trading.mixingWarning(about: [request.range]).map {
                 HTML($0)
             }

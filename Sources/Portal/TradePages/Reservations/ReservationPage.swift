@@ -75,14 +75,19 @@ struct ReservationPage: VisitorPage {
         }
         switch values["do"] {
         case "add":
-            try await signed(ReservationChange(of: entry, adding: devices).action)
+            try await record(values, .trading) {
+                ReservationChange(of: entry, adding: devices).action
+            }
             return tr("The owners of these devices have been asked to accept.")
         case "release":
-            try await signed(ReservationChange(of: entry, releasing: devices).action)
+            try await record(values, .trading) {
+                ReservationChange(of: entry, releasing: devices).action
+            }
             return tr("The devices are released.")
         case "end":
-            try await signed(
-                ReservationChange(of: entry, end: ReservationChange.immediately).action)
+            try await record(values, .trading) {
+                ReservationChange(of: entry, end: ReservationChange.immediately).action
+            }
             return tr("The reservation ends now.")
         case "give":
             let count = try await answer(declined: false)

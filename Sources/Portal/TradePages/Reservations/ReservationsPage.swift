@@ -1,5 +1,6 @@
 import Client
 import FormData
+import Ledger
 import Localization
 import Markup
 import PortalAutomation
@@ -39,14 +40,16 @@ struct ReservationsPage: VisitorPage {
     func reserve(_ values: FormValues) async throws -> PortalAnswer {
         let result = try await submit(values, ReservationForm.names, refusalAt: "devices") {
             let (request, issuance) = try await parse(values)
-            let entry = try await signed(trading.preview(request).action).index.rawValue
+            let entry: UInt64 = try await record(values, .trading) {
+                try await trading.preview(request).action
+            }.index.rawValue
             let done = tr(
                 "The owners are asked: <a>reservation {number}</a>.", ["number": String(entry)],
                 link: .reservation(LogIndex(entry)))
             guard let issuance else { return done }
             let order = OrderTerms.request(
                 reservation: entry, programme: issuance.programme.number, issuance.frequency)
-            return "\(done) \(try await create(order))"
+            return "\(done) \(try await create(order, values))"
         }
         return try await page(result)
     }
@@ -63,10 +66,11 @@ struct ReservationsPage: VisitorPage {
     }
 
     /// The reservation is valid even without its order, so a failure is only reported.
-    private func create(_ order: OrderTerms) async throws -> HTML {
+    private func create(_ order: OrderTerms, _ values: FormValues) async throws -> HTML {
         do {
             _ = try await Orders(context).add(
-                order, for: visitor.account, by: ownSigner)
+                order, for: visitor.account, by: ownSigner,
+                as: operation("order", values, roles: .admin))
             return tr("An <a>order</a> requests its certificates.", link: .orders)
         } catch let failure as ClientFailure {
             return tr("But the <a>order</a> for its certificates failed.", link: .orders)

@@ -206,7 +206,7 @@ struct NodeBackup {
     private mutating func copyLooseFiles() throws {
         let portal = names(in: "portal").filter { name in
             !NodeBackup.skippedPrefixes.contains(where: name.hasPrefix) && !name.hasSuffix(".lock")
-                && !name.hasSuffix(".new") && name != "connectors"
+                && !name.hasSuffix(".new") && !["connectors", "requests"].contains(name)
                 && !name.contains(SentReadings.marker)
         }
         let paths =

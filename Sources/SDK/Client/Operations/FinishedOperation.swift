@@ -12,7 +12,9 @@ package struct FinishedOperation<Value> {
     /// - Parameter last: the steps of the round whose plan named the result.
     init(_ value: Value?, result: Plan.Result?, earlier: [FinalReceipt], last: [FinalReceipt]) {
         self.value = value
-        receipts = earlier + last
+        // A plan that is sent singly may name steps of an interrupted run again.
+        let again: Set<LogIndex> = .init(last.map(\.index))
+        receipts = earlier.filter { !again.contains($0.index) } + last
         let latest: LogIndex? = receipts.last?.index
         number =
             switch result {

@@ -1,6 +1,6 @@
 package import Ledger
 package import Localization
-import Primitives
+package import Primitives
 
 /// A user's request, which is carried out once however often it is made with the same key.
 package struct OperationRequest: Sendable {
@@ -16,6 +16,10 @@ package struct OperationRequest: Sendable {
     package var isResumed: Bool = false
     /// Called before each round is sent. From then on, only a run with the same key is safe.
     package var willSend: @Sendable () -> Void = {}
+    /// A portal's memory of its requests.
+    package var store: (any OperationStore)?
+    /// The final steps of earlier runs that sent them singly; nil if none has signed that way.
+    package var singleSteps: [SingleStep]?
 
     /// - Parameter key: nil for work that nobody will repeat.
     package init(_ name: String, key: String? = nil, input: [UInt8] = [], roles: KeyRoles = .all) {
@@ -45,7 +49,10 @@ package struct OperationRequest: Sendable {
 
 /// The key has served another request. Nothing was signed.
 package struct KeyOfOtherRequest: Error, CustomStringConvertible {
-    package init() {}
+    /// The other request's result, if it is known.
+    package let entry: LogIndex?
+
+    package init(entry: LogIndex? = nil) { self.entry = entry }
 
     package var phrase: Phrase {
         Phrase("This idempotency key was used for another request. Use a new key.")

@@ -77,7 +77,7 @@ struct Runner<Value> {
         _ procedure: (Plan) async throws -> Value, confirm: (Phrase) async throws -> Void,
         isOneRound: Bool = false
     ) async throws -> FinishedOperation<Value> {
-        var single: SingleSteps = .init(channel: channel)
+        var single: SingleSteps = .init(channel: channel, after: request.singleSteps ?? [])
         (refused, lostRaces) = (nil, 0)
         while lostRaces < Self.tries {
             let position: Position = try await position(after: single)
@@ -90,7 +90,7 @@ struct Runner<Value> {
                 try await requireHope(for: plan, at: position)
                 try await self.confirm(plan, with: confirm)
                 let last: [FinalReceipt]? =
-                    if position.state.hasOperations {
+                    if sendsRounds(at: position) {
                         try await send(plan, value, at: position)
                     } else {
                         try await send(plan, singly: &single, at: position)
@@ -158,9 +158,16 @@ struct Runner<Value> {
 
     private func blankPlan(at position: Position) -> Plan {
         let earlier: [FinalReceipt] = position.rounds.flatMap(\.self)
+        // A step that was sent singly is recognised by its action, so its salt must not change.
+        let stage: Int = sendsRounds(at: position) ? earlier.count : 0
         return Plan(
-            by: signer, network: network, seed: secret + Array("\(earlier.count)".utf8),
+            by: signer, network: network, seed: secret + Array("\(stage)".utf8),
             earlier: earlier, lostRaces: lostRaces)
+    }
+
+    /// An operation that began with single steps ends with them.
+    private func sendsRounds(at position: Position) -> Bool {
+        position.state.hasOperations && request.singleSteps == nil
     }
 
     /// A procedure reads in many requests. So its refusal may rest on a state that never was, or on
@@ -301,7 +308,7 @@ struct Runner<Value> {
     ///
     /// - Returns: false if the ledger has moved on, so that the procedure must be asked again.
     private mutating func giveUp(at position: Position) async throws -> Bool {
-        guard sharedRound == position.round, position.state.hasOperations else { return true }
+        guard sharedRound == position.round, sendsRounds(at: position) else { return true }
         // Without a mark of its own, the key stays free for a corrected request.
         return try await endRound(at: position, note: position.note, isLast: false)
     }

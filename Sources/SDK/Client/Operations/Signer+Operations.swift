@@ -18,6 +18,11 @@ extension Signer {
         confirm: (Phrase) async throws -> Void = { _ in },
         _ procedure: (Plan) async throws -> Value
     ) async throws -> FinishedOperation<Value> {
+        var request: OperationRequest = request
+        if let store = request.store.take() {
+            return try await store.run(
+                request, by: self, channel: channel, confirm: confirm, procedure)
+        }
         var runner: Runner<Value> = try await .init(request, by: self, channel: channel)
         return try await runner.run(procedure, confirm: confirm)
     }

@@ -1,7 +1,26 @@
-import Foundation
+package import Foundation
 import Ledger
-import Primitives
+package import Primitives
+import SwiftProtobuf
 import Wire
+
+/// A step that an earlier run has sent by itself, and that is final.
+package struct SingleStep: Sendable {
+    let receipt: FinalReceipt
+    /// Nil for a step that no new plan will repeat.
+    let action: ProtoTransactionBody.OneOf_Action?
+}
+
+extension NodeClient {
+    package func singleStep(at entry: LogIndex, signed bytes: Data? = nil) async throws
+        -> SingleStep
+    {
+        let body: ProtoTransactionBody? = try bytes.map {
+            try .init(serializedBytes: ProtoSignedTransaction(serializedBytes: $0).body)
+        }
+        return SingleStep(receipt: try await receipt(of: entry), action: body?.action)
+    }
+}
 
 /// Sends a plan's steps one by one, while a network still runs rules 10.
 ///
@@ -10,9 +29,15 @@ import Wire
 struct SingleSteps {
     let channel: ProtoChannel
     /// The steps that are final.
-    private(set) var sent: [FinalReceipt] = []
+    private(set) var sent: [FinalReceipt]
+    /// The steps of earlier runs that a new plan may name again.
+    private var interrupted: [SingleStep]
 
-    init(channel: ProtoChannel) { self.channel = channel }
+    init(channel: ProtoChannel, after earlier: [SingleStep] = []) {
+        self.channel = channel
+        sent = earlier.map(\.receipt)
+        interrupted = earlier.filter { $0.action != nil }
+    }
 
     /// - Throws: a refusal of any step but the first, since a new plan might repeat the others.
     mutating func send(_ plan: Plan, readBefore entries: UInt64, uploads: inout Uploads)
@@ -24,11 +49,15 @@ struct SingleSteps {
             if case .documents = $0 { true } else { false }
         }
         do {
-            if steps.count > 1 { _ = try await plan.tried() }
+            if steps.count > 1, interrupted.isEmpty { _ = try await plan.tried() }
             // A full quota must lock nothing.
             try await uploads.upload(steps.filter { $0.document?.draft.references.isEmpty == true })
             for (position, planned) in steps.enumerated() {
                 var step: Plan.Content = try resolving(planned, after: final, in: plan)
+                if let done = takeInterrupted(step.action) {
+                    final.append(done)
+                    continue
+                }
                 if checksNumber, case .commitDocument(var action) = step.action,
                     action.kind == .message
                 {
@@ -49,6 +78,18 @@ struct SingleSteps {
             return .refused(reason, isShared: false)
         }
         return .final(final)
+    }
+
+    private mutating func takeInterrupted(_ action: ProtoTransactionBody.OneOf_Action)
+        -> FinalReceipt?
+    {
+        let index: Int? = interrupted.firstIndex { earlier in
+            guard case .commitDocument(let new) = action,
+                case .commitDocument(let old) = earlier.action
+            else { return earlier.action == action }
+            return new.commitment == old.commitment && new.document == old.document
+        }
+        return index.map { interrupted.remove(at: $0).receipt }
     }
 
     /// Other entries can come between the steps, so distances become numbers.

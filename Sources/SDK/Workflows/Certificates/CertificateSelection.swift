@@ -69,6 +69,7 @@ extension Trading {
     ) async throws -> SelectedCertificates {
         let ranges: [DRECRange]
         var broken: DRECRange?
+        var lots: [DRECRange]?
         switch (selection, use) {
         case (.ranges(let named), .writeOff):
             // A holder may give up frozen and doubted D-RECs.
@@ -78,25 +79,32 @@ extension Trading {
             try use.checkYears(of: named, naming: vintage)
             ranges = named.sorted()
         case (.amount(let count, let origin), _):
-            let choice: CertificateChoice = try await take(count, of: origin, for: use)
+            let held: [DRECRange] = try await stock(for: count, of: origin, use)
+            let choice: ChosenRanges = try await choose(count, from: held, for: use)
             ranges = choice.ranges
+            lots = held.sorted().intersecting(ranges)
             if choice.broken != nil, try await client.irecProgramme() != nil {
                 broken = choice.broken
             }
         }
         let countries = try await client.countries(of: ranges.map(\.series.project))
         return SelectedCertificates(
-            ranges: ranges, portions: try await portions(of: ranges),
+            ranges: ranges, portions: try await portions(of: ranges, in: lots),
             countries: Set(countries.values).sorted { $0.description < $1.description },
             broken: broken)
     }
 
     /// The ledger checks a single transaction by itself. Several are checked here first, so that a
     /// mistake in the last one does not leave the work half done.
-    private func portions(of ranges: [DRECRange]) async throws -> [[DRECRange]] {
+    ///
+    /// - Parameter known: the parts of the account's lots that they are, if those have been read.
+    private func portions(of ranges: [DRECRange], in known: [DRECRange]?) async throws
+        -> [[DRECRange]]
+    {
         let isShort: Bool = ranges.count <= LedgerLimits.rangesPerAction
         let lotLimit: Int = LedgerLimits.lotsConsumedPerTransaction
         if isShort, ranges.kilowattHours <= lotLimit { return [ranges] }
+        if let known { return Holdings.portions(of: known) }
         let lots: [(part: DRECRange, lot: V1.HeldLot)] = try await client.lots(in: ranges)
         if isShort, lots.count <= lotLimit { return [ranges] }
         let movable: [DRECRange] = lots.filter {
@@ -112,15 +120,17 @@ extension Trading {
         return Holdings.portions(of: movable)
     }
 
-    private func take(_ count: UInt64, of origin: EnergyOrigin, for use: CertificateUse)
-        async throws -> CertificateChoice
+    /// - Throws: a refusal if the lots hold less than the amount.
+    private func stock(for count: UInt64, of origin: EnergyOrigin, _ use: CertificateUse)
+        async throws -> [DRECRange]
     {
+        if let stock { return stock }
         let held: Holdings = try await holdings(of: origin, for: use)
         if let shortage = held.shortage(of: count) {
             let isLimitedByPeriod: Bool = use.years != nil && origin.vintage == nil
             let advice: [Phrase] = isLimitedByPeriod ? [CertificateUse.otherYearAdvice] : []
             throw ClientFailure.refused(Phrase(sentences: [shortage] + advice))
         }
-        return try await choose(count, from: held.ranges, for: use)
+        return held.ranges
     }
 }

@@ -45,20 +45,22 @@ extension Trading {
     ///
     /// - Parameter available: from ``holdings(of:for:)``.
     func choose(_ kilowattHours: UInt64, from available: [DRECRange], for use: CertificateUse)
-        async throws -> CertificateChoice
+        async throws -> ChosenRanges
     {
-        switch use {
-        case .transfer: return CertificateChoice(kilowattHours, from: available, for: .transfer)
-        case .writeOff: return CertificateChoice(kilowattHours, from: available, for: .redemption)
-        case .redemption(let location, _):
+        var stocks: [[DRECRange]] = [available]
+        if case .redemption(let location, _) = use {
             let countries: [PoolID: CountryCode] = try await client.countries(
                 of: available.map(\.series.project))
             let areas: [Set<String>] = [["\(location)"], ClaimScope.market(of: "\(location)")]
-            let stocks: [[DRECRange]] = areas.map { area in
+            let near: [[DRECRange]] = areas.map { area in
                 available.filter { area.contains(countries[$0.series.project]?.description ?? "") }
             }
-            let nearest: [DRECRange]? = stocks.first { $0.kilowattHours >= kilowattHours }
-            return CertificateChoice(kilowattHours, from: nearest ?? available, for: .redemption)
+            stocks = near + stocks
         }
+        let purpose: CertificateChoice.Purpose =
+            if case .transfer = use { .transfer } else { .redemption }
+        if let chooser { return chooser.choose(kilowattHours, from: stocks, for: purpose) }
+        let nearest: [DRECRange]? = stocks.first { $0.kilowattHours >= kilowattHours }
+        return ChosenRanges(kilowattHours, from: nearest ?? available, for: purpose)
     }
 }

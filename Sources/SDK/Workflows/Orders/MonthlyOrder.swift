@@ -1,7 +1,8 @@
-import Client
+package import Client
 package import LedgerSchema
 import Localization
 package import Primitives
+import Wire
 
 /// A redemption or transfer of a share of an account's certificates, repeated each month.
 package struct MonthlyOrder: Equatable, Sendable {
@@ -54,15 +55,45 @@ package struct MonthlyOrder: Equatable, Sendable {
 
     fileprivate func use(in month: CivilMonth) -> CertificateUse {
         guard case .redeem(let claim) = destination else { return .transfer }
-        return redemption(of: [], claim, in: month).use
+        return redemption(of: 0, claim, in: month).use
     }
 
-    fileprivate func redemption(of ranges: [DRECRange], _ claim: Claim, in month: CivilMonth)
+    private func redemption(of amount: UInt64, _ claim: Claim, in month: CivilMonth)
         -> RedemptionRequest
     {
-        var request = RedemptionRequest(.ranges(ranges), claim, period: Period(month))
+        var request = RedemptionRequest(.amount(amount, origin), claim, period: Period(month))
         request.takesAnyYear = takesAnyYear
         return request
+    }
+
+    /// Moves a month's amount, or as much of it as the account still has.
+    ///
+    /// - Parameter available: reads the lots that the order may take.
+    /// - Returns: the kWh that all runs for this month have moved.
+    package func run(
+        _ goal: UInt64, in month: CivilMonth, as operation: OperationRequest, by signer: Signer,
+        from available: () async throws -> [DRECRange]
+    ) async throws -> UInt64 {
+        let done: FinishedOperation<Void> = try await Chooser.choosing(for: signer) { chooser in
+            try await signer.run(operation, channel: .web) { plan in
+                var trading: Trading = chooser.trading(for: plan)
+                let moved: UInt64 = try await trading.kilowattHours(movedBy: plan.earlier)
+                guard moved < goal else { return }
+                let lots: [DRECRange] = try await available()
+                let amount: UInt64 = min(goal - moved, lots.kilowattHours)
+                guard amount > 0 else { return }
+                trading.stock = lots
+                switch destination {
+                case .redeem(let claim):
+                    plan.add(try await trading.preview(redemption(of: amount, claim, in: month)))
+                case .transfer(let recipient):
+                    let request: TransferRequest = .init(.amount(amount, origin), to: recipient)
+                    plan.add(try await trading.preview(request))
+                }
+            }
+        }
+        return try await Trading(signer.account, signer.client).kilowattHours(
+            movedBy: done.receipts)
     }
 }
 
@@ -80,28 +111,5 @@ extension Trading {
     /// All available certificates of the order's origin that a month's run may take.
     package func lots(for order: MonthlyOrder, in month: CivilMonth) async throws -> [DRECRange] {
         try await holdings(of: order.origin, for: order.use(in: month)).ranges
-    }
-
-    /// The parts of those lots that an amount takes.
-    package func choose(
-        _ amount: UInt64, from lots: [DRECRange], for order: MonthlyOrder, in month: CivilMonth
-    ) async throws -> [DRECRange] {
-        let choice: CertificateChoice = try await choose(
-            amount, from: lots, for: order.use(in: month))
-        return lots.sorted().intersecting(choice.ranges).oldestFirst
-    }
-
-    /// One transaction of a run, checked like a single redemption or transfer.
-    ///
-    /// - Parameter ranges: a result of ``Client/Holdings/portion(of:upTo:)``.
-    package func action(
-        of order: MonthlyOrder, moving ranges: [DRECRange], for month: CivilMonth
-    ) async throws -> AnyAction {
-        switch order.destination {
-        case .redeem(let claim):
-            try await preview(order.redemption(of: ranges, claim, in: month)).actions[0]
-        case .transfer(let recipient):
-            try await preview(TransferRequest(.ranges(ranges), to: recipient)).actions[0]
-        }
     }
 }

@@ -127,7 +127,7 @@ final class TestMember {
         let granted = try await services.authenticator.makeToken(
             "Monitoring", [.devices, .metering, .trading],
             seconds: days.map { $0 * Timestamp.secondsPerDay }, by: signer(account))
-        return TokenCaller(secret: granted.secret, port: running.portalPort)
+        return TokenCaller(secret: try #require(granted).secret, port: running.portalPort)
     }
 
     /// The amounts of an account's notices of a kind, the oldest first.
