@@ -1,5 +1,6 @@
 import Client
 import FormData
+import Ledger
 import LedgerSchema
 import Localization
 import Markup

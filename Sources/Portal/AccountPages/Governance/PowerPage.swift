@@ -6,6 +6,7 @@ import Localization
 import Markup
 import PortalCore
 import PortalKit
+import Primitives
 import Wire
 import Workflows
 
