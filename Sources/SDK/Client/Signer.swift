@@ -24,9 +24,6 @@ package struct Signer: Sendable {
     /// Receives every transaction of the current task before it is sent.
     @TaskLocal package static var journal: (any TransactionJournal)?
 
-    /// Whether the current task's transactions are ``repeatable(if:_:)``.
-    @TaskLocal package static var isRepeatable: Bool = false
-
     /// How often a transaction is signed anew because its nonce was used by another one.
     private static let tries = 12
 

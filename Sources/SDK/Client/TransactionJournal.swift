@@ -7,6 +7,8 @@ import Wire
 /// Stores signed transactions before they are sent, so that a process which was killed can ask the
 /// ledger what became of them.
 package protocol TransactionJournal: Sendable {
+    /// Called before each step of a plan. A final last step shows that the operation is done.
+    func willSign(isLast: Bool)
     /// Called before each signature.
     func nonceChoice() -> NonceChoice
     /// It throws if the work turns out to be done already, and then nothing is sent.
@@ -17,15 +19,8 @@ package protocol TransactionJournal: Sendable {
     func discard(_ transaction: SignedBytes) async throws
 }
 
-extension Signer {
-    /// Runs steps that a second run of the same work skips or safely repeats. A journal takes any
-    /// other final transaction as proof that the whole work is done.
-    @discardableResult
-    package static func repeatable<Value>(
-        if condition: Bool = true, _ steps: () async throws -> Value
-    ) async rethrows -> Value {
-        try await $isRepeatable.withValue(condition || isRepeatable) { try await steps() }
-    }
+extension TransactionJournal {
+    package func willSign(isLast: Bool) {}
 }
 
 /// The nonce that the first key of a transaction takes.

@@ -145,45 +145,6 @@ package struct Business: Sendable {
 
     // MARK: Writing
 
-    @discardableResult
-    func submit(_ action: AnyAction) async throws -> LogIndex {
-        try await signer.submit(action, channel: channel).index
-    }
-
-    /// Uploads a document, and returns the action that commits to it.
-    func upload(
-        _ kind: ProtoDocumentKind, _ fields: [String: String], files: [DocumentFile] = [],
-        to readers: [AccountID] = [], in thread: LogIndex? = nil, replacing old: LogIndex? = nil
-    ) async throws -> AnyAction {
-        let attachments: [Document.Attachment] = files.map {
-            .init(
-                name: $0.name, slot: $0.storedSlot, size: $0.bytes.count,
-                hash: Digest.sha256($0.bytes))
-        }
-        guard
-            let document = Document(
-                kind, fields: fields, attachments: attachments, salt: UInt8.salt)
-        else {
-            throw ClientFailure.refused(Phrase("The request is too large."))
-        }
-        let commitment: Digest = try await documents.upload(
-            document, files: files.map(\.bytes), as: account)
-        var action: ProtoCommitDocument = ProtoCommitDocument()
-        action.document = try Self.reference(to: old)
-        action.kind = kind
-        action.commitment = Data(commitment.bytes)
-        action.readers = Set(readers).subtracting([account]).map(\.rawValue).sorted()
-        action.thread = try Self.reference(to: thread)
-        return .commitDocument(action)
-    }
-
-    /// An action names a document by its number plus 1, so that 0 can stand for none.
-    private static func reference(to document: LogIndex?) throws -> UInt64 {
-        guard let document else { return 0 }
-        guard document.rawValue < .max else { throw UnreadableDocument(.unknown) }
-        return document.rawValue + 1
-    }
-
     /// Starts a case, and returns its number.
     package func openCase(
         _ fields: [String: String], files: [DocumentFile] = [], to readers: [AccountID],
@@ -193,17 +154,6 @@ package struct Business: Sendable {
             .case, fields, files: files.map(\.attached), readers: readers)
         return try await signer.run(request, channel: channel) { try $0.add(draft) }.number
             ?? LogIndex(0)
-    }
-
-    @discardableResult
-    func withdraw(_ header: V1.DocumentHeader) async throws -> Outcome {
-        try await submit(
-            .commitDocument(
-                .with { ($0.document, $0.kind) = (header.number.rawValue + 1, header.kind) }))
-        return Outcome(
-            number: header.number,
-            message: header.kind.isBusinessRecord
-                ? Phrase("It is withdrawn.") : Phrase("This document was erased."))
     }
 
     // MARK: Reading

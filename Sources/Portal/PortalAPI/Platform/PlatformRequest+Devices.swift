@@ -74,7 +74,9 @@ extension PlatformRequest {
                 .with { ($0.device, $0.root) = (device.record.id.rawValue, details.profileRoot) })
         try await KeptProfiles.keeping(profiles, signer) { kept in
             do {
-                _ = try await signer.submit(action, channel: .api)
+                _ = try await signer.run(.init("update-device", roles: .devices), channel: .api) {
+                    $0.add(action)
+                }
             } catch let doubt as Unconfirmed {
                 throw ImportProblem(doubt.phrase, remedy: .acceptDoubts)
             }

@@ -120,14 +120,9 @@ final class RunOrders: Routine {
             return try await MonthlyRun(order: order, terms: terms, context: context).run(
                 by: signer)
         case .request(let reservation, let programme, _):
-            var names: [PhraseValue] = []
-            try await context.outbox.resuming(JournalKey(number: order.publicKey.bytes)) {
-                let requests = try await Trading(order.account, signer.client)
-                    .dueRequests(of: LogIndex(reservation), programme: programme)
-                guard !requests.isEmpty else { return }
-                try await signer.submit(all: requests.map(\.action), channel: .web)
-                names = requests.map { .text($0.range.shortName) }
-            }
+            let names: [PhraseValue] = try await Trading(order.account, signer.client)
+                .requestDue(of: LogIndex(reservation), programme: programme, by: signer)
+                .map { .text($0.shortName) }
             guard !names.isEmpty else { return nil }
             return Phrase(
                 "{certificates} requested. The facility’s owner applies at the registry next.",

@@ -82,6 +82,7 @@ final class OperationJournal: TransactionJournal {
         /// The transactions of this run.
         var own: Set<Digest> = []
         var finalSteps: Int = 0
+        var isLastStep: Bool = true
     }
 
     private let key: JournalKey
@@ -229,7 +230,9 @@ final class OperationJournal: TransactionJournal {
         return key.scope == nil || isLeading ? .next : .labelled(current.label)
     }
 
-    private var isLeading: Bool { key.stepNumber == nil && Signer.isRepeatable }
+    func willSign(isLast: Bool) { state.withLock { $0.isLastStep = isLast } }
+
+    private var isLeading: Bool { key.stepNumber == nil && state.withLock { !$0.isLastStep } }
 
     func record(_ transactions: [SignedBytes]) async throws {
         // The nonce may come from a newer state than the last check saw, and an earlier attempt

@@ -6,7 +6,7 @@ import Primitives
 import Wire
 import Workflows
 
-struct RedeemCommand: AsyncParsableCommand {
+struct RedeemCommand: OperationCommand {
     static let configuration = CommandConfiguration(
         commandName: "redeem", abstract: "Redeem D-RECs, publicly and permanently.",
         discussion: """
@@ -24,6 +24,7 @@ struct RedeemCommand: AsyncParsableCommand {
     @Option(help: "The purpose, such as Scope 2 report 2025.") var purpose: String
     @OptionGroup var period: ClaimedPeriod
     @OptionGroup var question: Question
+    @OptionGroup var idempotency: IdempotencyOption
 
     func run() async throws {
         let period = try period.moments()
@@ -35,7 +36,10 @@ struct RedeemCommand: AsyncParsableCommand {
             try certificates.selection(),
             Claim(beneficiary: beneficiary, location: country.code, purpose: purpose),
             period: period, vintage: certificates.vintage?.value)
-        let preview = try await signing.trading().preview(request)
+        try await move(request, confirm: confirm) { "\($0) kWh redeemed for \(beneficiary)" }
+    }
+
+    private func confirm(_ preview: RedemptionPreview) throws {
         if let warning = preview.scope.warning { Output.note("warning: \(warning)") }
         let count = preview.certificates.kilowattHours
         let countries = preview.certificates.countries.map {
@@ -45,10 +49,7 @@ struct RedeemCommand: AsyncParsableCommand {
         try question.ask(
             "\(count) kWh generated in \(countries.commaSeparated) in "
                 + "\(preview.scope.years.commaSeparated) will be redeemed for \(beneficiary) in "
-                + "\(country.code), \(purpose), \(ClaimedPeriod.words(period)). "
+                + "\(preview.claim.location), \(purpose), \(ClaimedPeriod.words(preview.period)). "
                 + "This is public and permanent.", mustBeAnswered: false)
-        try await signing.move(preview.certificates, by: preview.actions) {
-            "\($0) kWh redeemed for \(beneficiary)"
-        }
     }
 }

@@ -6,7 +6,7 @@ import Primitives
 import Wire
 import Workflows
 
-struct TransferCommand: AsyncParsableCommand {
+struct TransferCommand: OperationCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer", abstract: "Transfer D-RECs to another account.",
         discussion: """
@@ -16,11 +16,15 @@ struct TransferCommand: AsyncParsableCommand {
     @OptionGroup var certificates: CertificateArguments
     @Option(help: "The account that receives them.") var to: AccountID
     @OptionGroup var question: Question
+    @OptionGroup var idempotency: IdempotencyOption
 
     func run() async throws {
         var request = TransferRequest(try certificates.selection(), to: .account(to))
         request.allowsOwnAccount = true
-        let preview = try await signing.trading().preview(request)
+        try await move(request, confirm: confirm) { "\($0.counted("D-REC")) transferred to \(to)" }
+    }
+
+    private func confirm(_ preview: TransferPreview) throws {
         let count = preview.certificates.kilowattHours
         // The name reveals a mistyped number.
         let receiver = "\(to)" + (preview.recipient.legalName.map { ", \($0)" } ?? "")
@@ -30,8 +34,5 @@ struct TransferCommand: AsyncParsableCommand {
             """
             \(count) kWh will be transferred from \(owner) to \(receiver). This cannot be undone.
             """, mustBeAnswered: false)
-        try await signing.move(preview.certificates, by: preview.actions) {
-            "\($0.counted("D-REC")) transferred to \(to)"
-        }
     }
 }

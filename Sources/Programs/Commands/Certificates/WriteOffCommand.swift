@@ -6,7 +6,7 @@ import Primitives
 import Wire
 import Workflows
 
-struct WriteOffCommand: AsyncParsableCommand {
+struct WriteOffCommand: OperationCommand {
     static let configuration = CommandConfiguration(
         commandName: "write-off", abstract: "Take D-RECs out of circulation without using them.",
         discussion: """
@@ -19,11 +19,15 @@ struct WriteOffCommand: AsyncParsableCommand {
     @OptionGroup var certificates: CertificateArguments
     @Option(help: "voluntary, expired, external-registry or correction.") var reason: String
     @OptionGroup var question: Question
+    @OptionGroup var idempotency: IdempotencyOption
 
     func run() async throws {
         let request = try WriteOffRequest(
             certificates.selection(), reason: Choice.named(reason, "--reason"))
-        let preview = try await signing.trading().preview(request)
+        try await move(request, confirm: confirm) { "\($0) kWh written off" }
+    }
+
+    private func confirm(_ preview: WriteOffPreview) throws {
         let ranges = preview.certificates.ranges
         let named = ranges.prefix(3).commaSeparated
         if let warning = preview.certificates.warning { Output.note("\(warning)") }
@@ -33,8 +37,5 @@ struct WriteOffCommand: AsyncParsableCommand {
                 + named
                 + (ranges.count > 3 ? " and \((ranges.count - 3).counted("more range"))." : "."),
             mustBeAnswered: false)
-        try await signing.move(preview.certificates, by: preview.actions) {
-            "\($0) kWh written off"
-        }
     }
 }

@@ -164,18 +164,6 @@ extension NodeClient {
         return found
     }
 
-    /// The kWh that an entry transferred, redeemed or withdrew; 0 for other entries.
-    package func kilowattHours(movedBy entry: LogIndex) async throws -> UInt64 {
-        let ranges: [DRECRange] =
-            switch try await get(.entry(entry)).action {
-            case .trade(let action): action.ranges
-            case .redeem(let action): action.ranges
-            case .retire(let action): action.ranges
-            default: []
-            }
-        return ranges.reduce(0) { $0 + $1.count }
-    }
-
     /// Requests the span of each series' ranges, so that hundreds of them take one request. A span
     /// in too many lots is halved.
     ///

@@ -66,11 +66,9 @@ struct SingleSteps {
                     checksNumber = false
                 }
                 try await uploads.upload([step])
-                let isDeciding: Bool = plan.isLast && position == steps.count - 1
-                let receipt: FinalReceipt = try await Signer.repeatable(if: !isDeciding) {
-                    try await step.signer.submit(
-                        step.action, reads: step.reads, channel: step.channel ?? channel)
-                }
+                Signer.journal?.willSign(isLast: plan.isLast && position == steps.count - 1)
+                let receipt: FinalReceipt = try await step.signer.submit(
+                    step.action, reads: step.reads, channel: step.channel ?? channel)
                 final.append(receipt)
                 sent.append(receipt)
             }

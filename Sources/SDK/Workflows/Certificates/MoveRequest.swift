@@ -45,7 +45,7 @@ extension MoveRequest {
         return try await Chooser.choosing(for: signer, preferring: shown) { chooser in
             try await signer.run(operation, channel: channel, confirm: ask) { plan in
                 let trading: Trading = chooser.trading(for: plan)
-                let moved: UInt64 = try await trading.kilowattHours(movedBy: plan.earlier)
+                let moved: UInt64 = try plan.earlier.movedKilowattHours()
                 plan.result = plan.earlier.first.map { .entry($0.index) }
                 guard plan.earlier.isEmpty || moved < certificates.kilowattHours else { return }
                 let preview: Preview = try await remainder(after: moved).preview(trading)
@@ -72,18 +72,33 @@ extension MoveRequest {
 }
 
 extension Plan {
-    /// Adds as many of a move's steps as one group holds. Its result is the move's first step.
-    func add(_ move: some MovePreview) {
+    /// An action with the most work that it can cost its group.
+    typealias WeighedStep = (action: AnyAction, work: Int)
+
+    /// Leaves the steps that one group cannot hold to the next round.
+    ///
+    /// - Returns: the first step.
+    @discardableResult
+    func add(asManyAsFit all: [WeighedStep]) -> Step? {
         var work: Int = 0
-        for (ranges, action) in zip(move.certificates.portions, move.actions) {
-            guard work < LedgerLimits.groupWork, hasRoom(for: action) else {
+        var first: Step?
+        for next in all {
+            guard work < LedgerLimits.groupWork, hasRoom(for: next.action) else {
                 isLast = false
-                return
+                break
             }
-            let step: Step = add(action)
-            if work == 0, earlier.isEmpty { result = .step(step) }
-            work += Self.mostWork(ofMoving: ranges)
+            let step: Step = add(next.action)
+            first = first ?? step
+            work += next.work
         }
+        return first
+    }
+
+    /// The result of a move is its first step.
+    func add(_ move: some MovePreview) {
+        let work: [Int] = move.certificates.portions.map(Self.mostWork)
+        let first: Step? = add(asManyAsFit: zip(move.actions, work).map { ($0, $1) })
+        if earlier.isEmpty { result = first.map { .step($0) } }
     }
 
     /// Each lot is consumed, created and written twice, and each range can split two more.
@@ -94,11 +109,18 @@ extension Plan {
     }
 }
 
-extension Trading {
-    package func kilowattHours(movedBy steps: [FinalReceipt]) async throws -> UInt64 {
-        var sum: UInt64 = 0
-        for step in steps { sum += try await client.kilowattHours(movedBy: step.index) }
-        return sum
+extension [FinalReceipt] {
+    package func movedKilowattHours() throws -> UInt64 {
+        let ranges: [DRECRange] = try flatMap { receipt -> [DRECRange] in
+            switch receipt.action {
+            case .trade(let action): action.ranges
+            case .redeem(let action): action.ranges
+            case .retire(let action): action.ranges
+            // Counting it as nothing would move its amount again.
+            default: throw ClientFailure.failed(Phrase("The node's response is incomplete."))
+            }
+        }
+        return ranges.reduce(0) { $0 + $1.count }
     }
 }
 

@@ -44,11 +44,9 @@ extension Business {
         }
     }
 
-    /// Stores a claim's files, in place of an earlier copy.
-    ///
-    /// - Returns: the commitment.
-    func copyClaim(_ id: String, files: [String: [UInt8]], replacing old: ClaimCopy?) async throws
-        -> Digest?
+    /// The document that stores a claim's files, in place of an earlier copy.
+    func copy(ofClaim id: String, files: [String: [UInt8]], replacing old: ClaimCopy?)
+        -> DocumentDraft
     {
         // A document has few attachments of limited size, so the files are joined and cut anew.
         var fields: [String: String] = ["claim": id]
@@ -61,11 +59,8 @@ extension Business {
         let pieces: [DocumentFile] = stride(from: 0, to: joined.count, by: size).map {
             DocumentFile(name: "claim-\($0 / size)", bytes: Array(joined[$0...].prefix(size)))
         }
-        let action: AnyAction = try await upload(
-            .claim, fields, files: pieces, replacing: old?.document.header.number)
-        try await submit(action)
-        guard case .commitDocument(let commit) = action else { return nil }
-        return Digest(bytes: commit.commitment)
+        return DocumentDraft(
+            .claim, fields, files: pieces.map(\.attached), replaces: old?.document.header.number)
     }
 
     /// Nil if the copy's files cannot be fetched now, or hold no claim with its id.
@@ -100,8 +95,13 @@ extension Business {
 
     /// Erases a claim's copies at all members.
     package func eraseCopies(ofClaim id: String) async throws {
-        for copy in try await claimCopies() where copy.id == id {
-            try await withdraw(copy.document.header)
+        _ = try await signer.run(.init("erase-claim", roles: .trading), channel: channel) { plan in
+            for copy in try await claimCopies() where copy.id == id {
+                var erasure: ProtoCommitDocument = .init()
+                erasure.document = copy.document.header.number.rawValue + 1
+                erasure.kind = .claim
+                plan.add(.commitDocument(erasure))
+            }
         }
     }
 }

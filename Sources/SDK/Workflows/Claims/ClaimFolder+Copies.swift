@@ -59,15 +59,26 @@ extension ClaimFolder {
 
     /// Stores the folder's claims, unless a copy has them all. It loses none of an earlier copy.
     func storeCopy(of request: ClaimRequest, by business: Business) async throws {
-        let copies: [ClaimCopy] = try await fetchCopies(of: request, from: business)
-        var files: [String: [UInt8]] = [:]
-        for file in try keptClaims() where request.isSubject(of: file.claim) {
-            files[Self.keptName(file.id)] = file.bytes
+        let done: FinishedOperation<Void> = try await business.signer.run(
+            OperationRequest("store-claim", roles: .trading), channel: business.channel
+        ) { plan in
+            let copies: [ClaimCopy] = try await fetchCopies(of: request, from: business)
+            var files: [String: [UInt8]] = [:]
+            for file in try keptClaims() where request.isSubject(of: file.claim) {
+                files[Self.keptName(file.id)] = file.bytes
+            }
+            guard !copies.contains(where: { $0.fileNames.isSuperset(of: files.keys) }) else {
+                return
+            }
+            files[Self.factorsName] = try bytes(Self.factorsName)
+            // A colleague may be storing the first copy too.
+            if copies.isEmpty { plan.require(unchanged: .documents(of: business.account)) }
+            try plan.add(
+                business.copy(ofClaim: request.subjectID, files: files, replacing: copies.first))
         }
-        guard !copies.contains(where: { $0.fileNames.isSuperset(of: files.keys) }) else { return }
-        files[Self.factorsName] = try bytes(Self.factorsName)
-        let commitment: Digest? = try await business.copyClaim(
-            request.subjectID, files: files, replacing: copies.first)
-        if let commitment { try remember(commitment) }
+        guard case .commitDocument(let stored) = done.receipts.first?.action,
+            let commitment = stored.commitment
+        else { return }
+        try remember(commitment)
     }
 }

@@ -74,24 +74,6 @@ extension ClaimSteps {
     package func hasRecords(for plan: ClaimPlan) async throws -> Bool {
         try await !records(for: plan).isEmpty
     }
-
-    func record(
-        _ plan: ClaimPlan, by signer: Signer, channel: ProtoChannel,
-        progress: (_ entry: LogIndex, _ left: Int) -> Void
-    ) async throws {
-        var open: ArraySlice<ProtoRecordClaim> = try await records(for: plan)[...]
-        if !open.isEmpty { try folder.keep(folder.claim()) }
-        while let next = open.popFirst() {
-            do {
-                progress(
-                    try await signer.submit(.recordClaim(next), channel: channel).index, open.count)
-            } catch let failure as ClientFailure where failure.isRefusal {
-                // The same transaction of an interrupted run may have arrived meanwhile.
-                open = try await records(for: plan)[...]
-                if open.first == next { throw failure }
-            }
-        }
-    }
 }
 
 extension ClaimStanding {

@@ -10,6 +10,8 @@ package import Wire
 
 /// Defines, plans, redeems and reports a claim. Each step can be repeated after an interruption.
 package struct ClaimSteps: Sendable {
+    private typealias Step = Plan.WeighedStep
+
     let folder: ClaimFolder
     let account: AccountID
     let client: NodeClient
@@ -99,18 +101,23 @@ package struct ClaimSteps: Sendable {
     ) async throws -> Phrase? {
         let business: Business = .init(signer, channel: channel) { $0 }
         let file: ClaimFile = try folder.claim()
-        let open: [ClaimPlan.Redemption] = try await remaining(of: plan)
-        // A plan that was made without a key has not seen the stored claims.
-        try await folder.fetchCopies(of: ClaimRequest(file.claim), from: business)
-        let isOutdated: Bool = try folder.keptClaims().contains {
-            $0.claim.hasSameSubject(as: file.claim) && !file.includes(claim: $0.id)
+        var reported: Int = 0
+        func report(_ receipts: [FinalReceipt], left: Int) {
+            for receipt in receipts.dropFirst(reported) {
+                reported += 1
+                progress(receipt.index, left + receipts.count - reported)
+            }
         }
-        guard !isOutdated else {
-            throw ClientFailure.refused(
-                Phrase("Another claim is stored for this period. Plan again to count it."))
-        }
+        // The ledger shows what is left of a claim, so a repetition needs no key.
+        let operation: OperationRequest = .init("redeem-claim", roles: .trading)
         do {
-            try await sign(open, of: plan, by: signer, channel: channel, progress: progress)
+            let done: FinishedOperation<Void> = try await signer.run(operation, channel: channel) {
+                round in
+                let steps: [Step] = try await steps(of: plan, file, business)
+                report(round.earlier, left: steps.count)
+                round.add(asManyAsFit: steps)
+            }
+            report(done.receipts, left: 0)
         } catch {
             // A part may have been redeemed.
             _ = try? await store(file, by: business)
@@ -132,12 +139,20 @@ package struct ClaimSteps: Sendable {
         }
     }
 
-    /// A repeated transaction names the same D-RECs, so the ledger takes each one only once.
-    private func sign(
-        _ redemptions: [ClaimPlan.Redemption], of plan: ClaimPlan, by signer: Signer,
-        channel: ProtoChannel, progress: (_ entry: LogIndex, _ left: Int) -> Void
-    ) async throws {
-        var open: ArraySlice<ClaimPlan.Redemption> = redemptions[...]
+    /// All that the ledger lacks of a plan.
+    private func steps(of plan: ClaimPlan, _ file: ClaimFile, _ business: Business) async throws
+        -> [Step]
+    {
+        let open: [ClaimPlan.Redemption] = try await remaining(of: plan)
+        // A plan that was made without a key has not seen the stored claims.
+        try await folder.fetchCopies(of: ClaimRequest(file.claim), from: business)
+        let isOutdated: Bool = try folder.keptClaims().contains {
+            $0.claim.hasSameSubject(as: file.claim) && !file.includes(claim: $0.id)
+        }
+        guard !isOutdated else {
+            throw ClientFailure.refused(
+                Phrase("Another claim is stored for this period. Plan again to count it."))
+        }
         let devices: [DeviceID] = open.isEmpty ? [] : plan.devices.joined().map { DeviceID($0) }
         if let device = try await client.suspended(among: devices).min() {
             throw ClientFailure.refused(
@@ -145,13 +160,11 @@ package struct ClaimSteps: Sendable {
                     "Since planning, {device} or its owner was suspended. Plan again.",
                     ["device": "\(device)"]))
         }
-        try await record(plan, by: signer, channel: channel) {
-            progress($0, $1 + redemptions.count)
+        var steps: [Step] = try await records(for: plan).map {
+            (.recordClaim($0), 4 * ($0.redemptions.count + $0.replaces.count) + 64)
         }
-        guard !open.isEmpty else { return }
-        let file: ClaimFile = try folder.claim()
-        try folder.keep(file)
-        while let next = open.popFirst() {
+        if !steps.isEmpty || !open.isEmpty { try folder.keep(file) }
+        for next in open {
             var action: ProtoRedeem = ProtoRedeem()
             action.ranges = next.certificates.map { ProtoRange($0) }
             (action.beneficiary, action.location) = (file.claim.beneficiary, next.location)
@@ -159,15 +172,9 @@ package struct ClaimSteps: Sendable {
             (action.periodStart, action.periodEnd) = (
                 UInt64(file.claim.start), UInt64(file.claim.end)
             )
-            do {
-                progress(
-                    try await signer.submit(.redeem(action), channel: channel).index, open.count)
-            } catch let failure as ClientFailure where failure.isRefusal {
-                // The same transaction of an interrupted run may have arrived meanwhile.
-                open = try await remaining(of: plan)[...]
-                if open.first?.ranges == next.ranges { throw failure }
-            }
+            steps.append((.redeem(action), Plan.mostWork(ofMoving: next.certificates)))
         }
+        return steps
     }
 }
 

@@ -1,4 +1,5 @@
 package import Client
+import Ledger
 package import LedgerSchema
 import Localization
 package import Primitives
@@ -77,7 +78,7 @@ package struct MonthlyOrder: Equatable, Sendable {
         let done: FinishedOperation<Void> = try await Chooser.choosing(for: signer) { chooser in
             try await signer.run(operation, channel: .web) { plan in
                 var trading: Trading = chooser.trading(for: plan)
-                let moved: UInt64 = try await trading.kilowattHours(movedBy: plan.earlier)
+                let moved: UInt64 = try plan.earlier.movedKilowattHours()
                 guard moved < goal else { return }
                 let lots: [DRECRange] = try await available()
                 let amount: UInt64 = min(goal - moved, lots.kilowattHours)
@@ -92,8 +93,7 @@ package struct MonthlyOrder: Equatable, Sendable {
                 }
             }
         }
-        return try await Trading(signer.account, signer.client).kilowattHours(
-            movedBy: done.receipts)
+        return try done.receipts.movedKilowattHours()
     }
 }
 
@@ -106,6 +106,23 @@ extension Trading {
         guard let found else { throw invalid }
         order.destination = .transfer(.account(found.id))
         return order
+    }
+
+    /// Requests the I-RECs that a reservation has delivered, and that are due.
+    ///
+    /// - Returns: the requested MWh.
+    package func requestDue(of reservation: LogIndex, programme: UInt64, by signer: Signer)
+        async throws -> [DRECRange]
+    {
+        var requested: [DRECRange] = []
+        // Requested certificates are no longer due, so a repetition needs no key.
+        _ = try await signer.run(.init("request-due", roles: .trading), channel: .web) { plan in
+            let due: [(range: DRECRange, action: AnyAction)] = try await dueRequests(
+                of: reservation, programme: programme)
+            plan.add(asManyAsFit: due.map { ($0.action, Plan.mostWork(ofMoving: [$0.range])) })
+            requested = requested.prefix(plan.earlier.count) + due.map(\.range)
+        }
+        return requested
     }
 
     /// All available certificates of the order's origin that a month's run may take.
