@@ -99,10 +99,11 @@ class DeviceTests(RunningNetwork):
             lines = "".join(f"{name},{latitude},{serial},37.9,4,KEN,2022-03-03\n" for name, latitude, serial in rows)
             file = self.write("small.csv", "name,lat,meterSerial,lon,kW,country,since\n" + lines)
             refused = self.rows("device", "import", file, *owner, code=code)["refused"]
-            return [row["reason"].partition(" has the same place")[0] for row in refused]
+            return [re.search(r": (.*) has the same place", row["reason"])[1] for row in refused]
 
         self.assertEqual(reasons(("Roof-01", "0.12345", ""), ("barn", "0.13345", "B-1")), [])
-        roof = self.json("device", "list", "--owner", owner[3], "--external-id", "Roof-01", *owner)["items"][0]["id"]
+        found = self.json("device", "list", "--owner", owner[3], "--external-id", "Roof-01", *owner[:2])
+        roof = found["items"][0]["id"]
         for repetition in ("clinic", "0.123451", ""), ("clinic", "0.12345", "C-1"), ("roof 1", "0.1", ""):
             self.assertEqual(reasons(repetition, code=REFUSED), [f"{roof} of {owner[3]}"])
         self.assertEqual(reasons(("north", "0.14345", ""), ("south", "0.14345", ""), code=REFUSED), ["Line 2"])
