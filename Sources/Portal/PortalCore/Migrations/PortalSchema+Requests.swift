@@ -6,6 +6,14 @@ extension PortalSchema {
             name BLOB NOT NULL, roles INTEGER NOT NULL, signer BLOB NOT NULL, input BLOB NOT NULL,
             journal BLOB NOT NULL, result BLOB, changed INTEGER NOT NULL, PRIMARY KEY (name, roles)
         ) STRICT, WITHOUT ROWID
+        """,
+        // The transactions that were not final in time, and that a user may be watching.
         """
+        CREATE TABLE late_transaction (
+            id BLOB NOT NULL UNIQUE, name BLOB NOT NULL, roles INTEGER NOT NULL,
+            FOREIGN KEY (name, roles) REFERENCES request ON DELETE CASCADE
+        ) STRICT
+        """,
+        "CREATE INDEX late_transaction_by_request ON late_transaction (name, roles)",
     ]
 }

@@ -25,6 +25,7 @@ struct KeyedRequest: OperationStore {
     ) async throws -> FinishedOperation<Value> {
         try await inTurn(request, by: signer) { row, journal, progress in
             if let result = row.result {
+                RepetitionLog.current?.add(isRepeated: true)
                 return try await outbox.client.finishedOperation(
                     entries: result.entries.map { LogIndex($0) },
                     number: result.number.map { LogIndex($0) })
@@ -46,8 +47,12 @@ struct KeyedRequest: OperationStore {
                 row.result = .init(
                     entries: done.receipts.map(\.index), number: done.number?.rawValue)
                 try await finish(row, journal)
+                RepetitionLog.current?.add(isRepeated: done.value == nil)
                 return done
             } catch let failure as ClientFailure where !failure.isRefusal {
+                if case .unsettled(let transaction, _) = failure, row.isStored {
+                    try await store.note(late: transaction, of: row)
+                }
                 throw interrupted(row, by: failure, mustGoOn: wasPromised || isPartlyDone)
             } catch let error where !(error is CancellationError || error is OperationJournal.Stale)
             {
@@ -64,6 +69,7 @@ struct KeyedRequest: OperationStore {
         async throws -> UInt64?
     {
         try await inTurn(request, by: signer) { row, journal, _ in
+            RepetitionLog.current?.add(isRepeated: row.result != nil)
             if let result = row.result { return result.number }
             row.result = .init(entries: [], number: try await work())
             try await finish(row, journal)

@@ -1,7 +1,8 @@
 import Client
 import Foundation
+import GRDB
 import Ledger
-import Primitives
+package import Primitives
 import Wire
 import Workflows
 
@@ -10,6 +11,12 @@ import Workflows
 /// Each is a file that holds its sender's key, encrypted with `portal.key`, for as long as it is
 /// unfinished. No backup has these files, so a restore revives neither a key nor a request.
 extension Outbox {
+    /// What has become of the request that sent a transaction.
+    package enum Sequel: Sendable {
+        case unfinished
+        case finished(LogIndex)
+    }
+
     private struct Unfinished: Codable {
         let work: StoredWork
         let key: String
@@ -60,6 +67,35 @@ extension Outbox {
         return ids.filter { !turns.isBusy(String($0.prefix { $0 != "-" })) }.sorted()
     }
 
+    /// The portal may replace a transaction that was not final in time, so only its request shows
+    /// the outcome. Nil if the portal has not gone on with it.
+    package func sequel(of transaction: Digest) async throws -> Sequel? {
+        let found: [(id: String, result: Data?)] = try await store.read(
+            """
+            SELECT name, roles, result FROM late_transaction JOIN request USING (name, roles)
+            WHERE id = \(Data(transaction.bytes))
+            """
+        ) { ("\($0.bytes("name").hex)-\($0.unsigned("roles"))", $0["result"]) }
+        guard let (id, result) = found.first else { return nil }
+        guard let result else {
+            return FileManager.default.fileExists(atPath: path(id)) ? .unfinished : nil
+        }
+        let number: UInt64? = try JSONDecoder().decode(RequestRow.Result.self, from: result).number
+        return number.map { .finished(LogIndex($0)) }
+    }
+
+    /// While the network is stalled, further attempts would only fill its pools.
+    private func isAwaitingBlock(_ id: String) async throws -> Bool {
+        let name: Data = .init([UInt8](hex: String(id.prefix { $0 != "-" })) ?? [])
+        let latest: [Digest] = try await store.read(
+            "SELECT id FROM late_transaction WHERE name = \(name) ORDER BY rowid DESC LIMIT 1"
+        ) { Digest(bytes: $0.bytes("id")) }
+        guard let transaction = latest.first,
+            case .pending(let pending) = try await client.find(.transaction(transaction))
+        else { return false }
+        return pending.problem == nil
+    }
+
     /// For a restore into a folder that has been in use.
     package func forgetInterrupted() {
         for id in interrupted() { unlink(path(id)) }
@@ -69,7 +105,9 @@ extension Outbox {
     ///
     /// - Throws: its refusal, or a failure after which it is still unfinished.
     package func resume(_ id: String) async throws {
-        guard let sealed = FileManager.default.contents(atPath: path(id)) else { return }
+        guard try await !isAwaitingBlock(id),
+            let sealed = FileManager.default.contents(atPath: path(id))
+        else { return }
         guard let bytes = Seal.decrypt(Array(sealed), keys.portalKey, at: Self.place(id)),
             let found = try? JSONDecoder().decode(Unfinished.self, from: Data(bytes)),
             store.clock.seconds < found.made + Self.resumedSeconds,

@@ -3,6 +3,7 @@ import Foundation
 package import Ledger
 package import Localization
 package import Primitives
+import Synchronization
 import Wire
 
 /// Makes the requests of forms, tokens and routines happen once.
@@ -60,6 +61,24 @@ package final class Outbox: Sendable {
         guard let keyed = request.store as? KeyedRequest else { return try await work() }
         return try await keyed.once(request, by: signer, work)
     }
+}
+
+/// Notices that all operations of some work were done before, so that its user can be told.
+package final class RepetitionLog: Sendable {
+    @TaskLocal static var current: RepetitionLog?
+
+    /// Nil before the first operation.
+    private let areAllRepeated: Mutex<Bool?> = .init(nil)
+
+    package static func observe<Value>(_ work: () async throws -> Value) async rethrows -> (
+        value: Value, isRepeated: Bool
+    ) {
+        let log: RepetitionLog = .init()
+        let value: Value = try await $current.withValue(log) { try await work() }
+        return (value, log.areAllRepeated.withLock { $0 ?? false })
+    }
+
+    func add(isRepeated: Bool) { areAllRepeated.withLock { $0 = ($0 ?? true) && isRepeated } }
 }
 
 /// A confirmed request would now have other consequences than its user has read.

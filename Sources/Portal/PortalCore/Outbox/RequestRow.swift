@@ -68,13 +68,22 @@ extension PortalStore {
     func save(_ row: RequestRow, with statements: [SQL] = []) async throws {
         let result: Data? = try row.result.map { try JSONEncoder().encode($0) }
         let insertion: SQL = """
-            INSERT OR REPLACE INTO request VALUES (\(Data(row.name)), \(row.roles.rawValue),
+            INSERT INTO request VALUES (\(Data(row.name)), \(row.roles.rawValue),
                 \(row.signer), \(Data(row.input)), \(Data(row.journal)), \(result),
                 \(clock.seconds))
+            ON CONFLICT DO UPDATE SET result = excluded.result, changed = excluded.changed
             """
         try await queue.write { db in
             for statement in [insertion] + statements { try db.execute(literal: statement) }
         }
+    }
+
+    func note(late transaction: String, of row: RequestRow) async throws {
+        try await write(
+            """
+            INSERT OR IGNORE INTO late_transaction
+            VALUES (\(Data([UInt8](hex: transaction) ?? [])), \(Data(row.name)), \(row.roles.rawValue))
+            """)
     }
 
     func delete(_ row: RequestRow) async throws {

@@ -74,11 +74,11 @@ extension VisitorPage {
             var number: LogIndex?
             let seen: String? = values.filled(ConfirmationPage.previewName)
             let work: StoredWork = .init(procedure, text, files: files, seen: seen)
-            let state: FormState = try await submit(values, .procedures) {
+            let state: FormState = try await check(values, .procedures) {
                 let outcome: Business.Outcome = try await work.perform(
                     as: operation(work, values, roles: procedure.roles), by: business)
                 number = outcome.number
-                return HTML(outcome.message)
+                return .done(HTML(outcome.message))
             }
             guard state.hasSucceeded else { return try await refuse(state) }
             return redirect(to: next(procedure, number) ?? path, saying: state.notice)

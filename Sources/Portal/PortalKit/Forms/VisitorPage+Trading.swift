@@ -20,10 +20,13 @@ extension VisitorPage {
         _ values: FormValues, _ names: FieldNames = FieldNames([:]), refusalAt field: String? = nil,
         _ work: () async throws -> HTML
     ) async throws -> FormState {
-        try await check(values, names, refusalAt: field) { .done(try await work()) }
+        try await check(values, names, refusalAt: field) {
+            let (message, isRepeated) = try await RepetitionLog.observe(work)
+            return .done(message) + (isRepeated ? .doneBefore : .empty)
+        }
     }
 
-    /// The same for work that changes nothing, and so may be repeated.
+    /// The same for work that returns its whole notice.
     func check(
         _ values: FormValues, _ names: FieldNames, refusalAt field: String? = nil,
         _ work: () async throws -> HTML

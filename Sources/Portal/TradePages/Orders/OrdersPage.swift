@@ -34,14 +34,15 @@ struct OrdersPage: VisitorPage {
     func change(_ values: FormValues) async throws -> PortalAnswer {
         if let key = PublicKey(hex: values["end"]) { return try await end(key) }
         return try await withOrder(values) { order in
-            let isPending: Bool = try await Orders(context).add(
-                .move(order), for: visitor.account, by: ownSigner,
-                as: operation("order", values, roles: .admin))
-            let notice: HTML = .done(
-                isPending
-                    ? tr("It runs each month, once the network has confirmed the order’s key.")
-                    : tr("It runs each month from now on."))
-            return try await page(FormState(notice: notice))
+            try await page(
+                submit(values, OrderForm.names) {
+                    let isPending: Bool = try await Orders(context).add(
+                        .move(order), for: visitor.account, by: ownSigner,
+                        as: operation("order", values, roles: .admin))
+                    return isPending
+                        ? tr("It runs each month, once the network has confirmed the order’s key.")
+                        : tr("It runs each month from now on.")
+                })
         }
     }
 

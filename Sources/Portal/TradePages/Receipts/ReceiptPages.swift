@@ -28,6 +28,11 @@ struct ReceiptPages: VisitorPage {
     /// A transaction that was not final in time.
     func sent(_ id: String) async throws -> PortalAnswer {
         guard let id = Digest(hex: id) else { return .redirect(.overview) }
+        switch try await context.outbox.sequel(of: id) {
+        case .unfinished: return .page(ReceiptView.pending.page)
+        case .finished(let entry): return .redirect(.receipt(entry))
+        case nil: break
+        }
         switch try await client.find(.transaction(id)) {
         case nil: return .page(ReceiptView.unknownTransaction.page)
         case .pending: return .page(ReceiptView.pending.page)

@@ -101,7 +101,7 @@ extension OpenAPI {
         "401": "The token is missing, expired or revoked.",
         "403": "The token lacks the role for this account.",
         "404": "The URL names nothing that this token can see.",
-        "409": "The ledger refused the request, or its Idempotency-Key is in use.",
+        "409": "The ledger refused the request.",
         "413": "The body is too large.",
         "422": "A field, an option or the whole file is invalid. Nothing was recorded.",
         "429": "A rate limit or the account's upload quota is exceeded.",
@@ -114,7 +114,7 @@ extension OpenAPI {
 
     static let idempotencyKey = parameter(
         "Idempotency-Key", in: "header",
-        .text("A token's requests with the same key run once. Keys are remembered for a week."),
+        .text("An account's requests with the same key run once. Keys count for 35 days."),
         isRequired: false)
 
     private static let prefer: CanonicalJSON = parameter(
