@@ -72,7 +72,9 @@ struct SingleSteps {
                 final.append(receipt)
                 sent.append(receipt)
             }
-        } catch ClientFailure.refused(let reason) where final.isEmpty && reason.number != nil {
+        } catch ClientFailure.refused(let reason)
+            where final.isEmpty && reason.number != nil || reason.isOvertakenInSale
+        {
             return .refused(reason, isShared: false)
         }
         return .final(final)
@@ -113,6 +115,14 @@ struct SingleSteps {
             step.action = step.action.referring(to: entry) ?? step.action
         }
         return step
+    }
+}
+
+extension FailureReason {
+    /// A colleague's invoice or the buyer's mark came between the steps. A sale's next plan has
+    /// only the steps that are missing.
+    fileprivate var isOvertakenInSale: Bool {
+        code == .stepNotAllowed || field?.hasSuffix("checkedBefore") == true
     }
 }
 

@@ -46,7 +46,7 @@ package struct PurchaseSteps: Planner {
             }
         }
         plan.result = requests[0]
-        return Self.summary(of: purchases, requests, isNew: repeated.contains(nil))
+        return summary(of: purchases, requests, isNew: repeated.contains(nil))
     }
 
     /// - Returns: the step of the request.
@@ -113,7 +113,7 @@ package struct PurchaseSteps: Planner {
         return found
     }
 
-    private static func summary(of purchases: [Purchase], _ requests: [Plan.Result], isNew: Bool)
+    private func summary(of purchases: [Purchase], _ requests: [Plan.Result], isNew: Bool)
         -> Summary
     {
         Summary { receipts in
@@ -124,7 +124,8 @@ package struct PurchaseSteps: Planner {
             let numbers: [PhraseValue] = requests.map {
                 switch $0 {
                 case .entry(let entry): .text(entry.urlText)
-                case .step(let step): .text(receipts[step.position].index.urlText)
+                case .step(let step):
+                    .text(receipts[plan.earlier.count + step.position].index.urlText)
                 }
             }
             if numbers.count > 1 {

@@ -15,15 +15,14 @@ extension SaleSteps {
 
     /// Plans a step that can change the books, with the clients' statements and returns.
     func change(_ procedure: Procedure, _ input: inout RequestReader) async throws -> Summary {
-        guard isFirstRound else { return try await finish(procedure, &input) }
+        let deal: Deal? = try await sales.readableDeal(input.subject(.sale))
         let summary: Summary
-        let deal: Deal?
-        if let step = Self.settlements[procedure] {
-            deal = try await sales.readableDeal(input.subject(.sale))
+        if isDecided(procedure, in: deal) {
+            summary = try await finish(procedure, deal, &input)
+        } else if let step = Self.settlements[procedure] {
             summary = try await settle(step, deal, &input)
         } else {
-            let own: Deal = try await self.deal(&input, as: \.seller)
-            deal = own
+            let own: Deal = try await self.deal(&input, as: \.seller, read: deal)
             summary =
                 switch procedure {
                 case .accept: try await accept(own, &input)
@@ -40,19 +39,36 @@ extension SaleSteps {
         return try await summary.warning(updateClients(of: deal))
     }
 
-    /// A later round, with the clients' steps that did not fit into the earlier ones.
-    private func finish(_ procedure: Procedure, _ input: inout RequestReader) async throws
-        -> Summary
-    {
-        let deal: Deal = try await sales.deal(input.subject(.sale))
-        let isAboutSale: Bool = [.accept, .deliver, .cancel].contains(procedure)
-        plan.result = .entry(
-            isAboutSale && deal.stage != .declined
-                ? deal.sale?.entry ?? deal.thread.number : plan.earlier[0].index)
-        if isAboutSale, let state = try await forwardState(of: deal) {
-            return try await answer(state, declining: procedure == .cancel)
+    /// Whether the procedure's own step is among the earlier ones. Under rules 10, those can also
+    /// end before it.
+    private func isDecided(_ procedure: Procedure, in deal: Deal?) -> Bool {
+        plan.earlierActions.contains { action in
+            switch action {
+            case .settleSale, .answerReservation: true
+            case .commitDocument: Self.settlements[procedure] == nil || deal?.stage == .declined
+            default: false
+            }
         }
-        return try await Summary.recorded.warning(updateClients(of: deal))
+    }
+
+    /// Adds the steps that follow the procedure's own, and were not sent with it.
+    private func finish(_ procedure: Procedure, _ deal: Deal?, _ input: inout RequestReader)
+        async throws -> Summary
+    {
+        if procedure == .receipt, let sale = deal?.sale, sale.status == .unpaid {
+            add(.paid, to: sale)
+        }
+        plan.result = .entry(plan.earlier[0].index)
+        guard [.accept, .deliver, .cancel].contains(procedure) else { return .recorded }
+        if case .settleSale = plan.earlierActions.last,
+            let reason = try await reason(in: deal?.thread.number, &input)
+        {
+            try plan.add(reason)
+        }
+        guard let deal else { return .recorded }
+        if deal.stage != .declined { plan.result = .entry(deal.sale?.entry ?? deal.thread.number) }
+        guard deal.isForward, input.flag(.afterDeposit) != true else { return .recorded }
+        return try await answer(forwardState(of: deal), declining: procedure == .cancel)
     }
 
     func share(_ input: inout RequestReader) async throws -> Summary {

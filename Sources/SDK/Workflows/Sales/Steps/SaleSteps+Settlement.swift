@@ -55,7 +55,7 @@ extension SaleSteps {
     }
 
     /// - Parameter usual: the thread for the reason, unless the request names another.
-    private func reason(in usual: LogIndex?, _ input: inout RequestReader) async throws
+    func reason(in usual: LogIndex?, _ input: inout RequestReader) async throws
         -> DocumentDraft?
     {
         let note: String = input.words(.note)
@@ -130,7 +130,10 @@ extension SaleSteps {
             plan.add(
                 ReservationChange(of: reservation.entry, end: ReservationChange.immediately).action)
         }
-        if input.text(.note) != nil { try await add(.note, in: deal, &input) }
+        let hasWritten: Bool = plan.earlierActions.contains {
+            if case .commitDocument = $0 { true } else { false }
+        }
+        if input.text(.note) != nil, !hasWritten { try await add(.note, in: deal, &input) }
         return DocumentSteps(business: business, plan: plan).withdraw(deal.request.header)
     }
 

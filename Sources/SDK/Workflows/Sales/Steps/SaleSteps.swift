@@ -16,9 +16,11 @@ struct SaleSteps: Planner {
 
     var sales: Sales { business.sales }
 
-    func deal(_ input: inout RequestReader, as party: KeyPath<Deal, AccountID>) async throws -> Deal
-    {
-        let deal: Deal = try await sales.deal(input.subject(.sale))
+    /// - Parameter known: the sale, if the caller has read it already.
+    func deal(
+        _ input: inout RequestReader, as party: KeyPath<Deal, AccountID>, read known: Deal? = nil
+    ) async throws -> Deal {
+        let deal: Deal = if let known { known } else { try await sales.deal(input.subject(.sale)) }
         guard deal[keyPath: party] == account else {
             throw ClientFailure.refused(Phrase("This step is the other party’s."))
         }
