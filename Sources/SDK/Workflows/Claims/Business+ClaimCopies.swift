@@ -97,10 +97,7 @@ extension Business {
     package func eraseCopies(ofClaim id: String) async throws {
         _ = try await signer.run(.init("erase-claim", roles: .trading), channel: channel) { plan in
             for copy in try await claimCopies() where copy.id == id {
-                var erasure: ProtoCommitDocument = .init()
-                erasure.document = copy.document.header.number.rawValue + 1
-                erasure.kind = .claim
-                plan.add(.commitDocument(erasure))
+                plan.add(.withdrawal(of: copy.document.header))
             }
         }
     }
