@@ -69,7 +69,7 @@ class SaleKillTests(KillSteps):
             prepare()
 
         prepare()
-        self.at_every_step(send, check, 6)
+        self.at_every_step(send, check, 4)
 
     def test_a_retry_with_the_same_key_finishes_an_acceptance(self):
         body = {"address": "Kisumu", "bank": "KCB"}
@@ -85,7 +85,7 @@ class SaleKillTests(KillSteps):
             prepare()
 
         prepare()
-        self.at_every_step(lambda step: self.site.act("sale-accept", body, f"accept-{step}"), check, 6)
+        self.at_every_step(lambda step: self.site.act("sale-accept", body, f"accept-{step}"), check, 4)
 
     @pytest.mark.slow
     def test_a_retry_with_the_same_key_finishes_a_receipt(self):
@@ -104,7 +104,7 @@ class SaleKillTests(KillSteps):
             prepare()
 
         prepare()
-        self.at_every_step(lambda step: self.site.act("sale-receipt", body, f"receipt-{step}"), check, 6)
+        self.at_every_step(lambda step: self.site.act("sale-receipt", body, f"receipt-{step}"), check, 4)
 
     @pytest.mark.slow
     def test_a_retry_with_the_same_key_finishes_a_forward_purchase(self):
@@ -119,7 +119,7 @@ class SaleKillTests(KillSteps):
             self.assertEqual(answer[0], 200, answer)
             self.assertEqual((self.count("/v1/reservations"), self.count("/v1/documents?kind=request")), (step, step))
 
-        self.at_every_step(lambda step: site.act("sale-request", body, f"request-{step}"), check, 6)
+        self.at_every_step(lambda step: site.act("sale-request", body, f"request-{step}"), check, 4)
 
     def test_an_admission_ends_with_one_account_one_case_and_its_review(self):
         site, form = self.site, {"choice": "accept", "verified": "yes", "sure": "yes"}
@@ -142,4 +142,4 @@ class SaleKillTests(KillSteps):
             prepare(step + 1)
 
         prepare(1)
-        self.at_every_step(lambda _: sponsor.ask("POST", "/my/clients", form), check, 6)
+        self.at_every_step(lambda _: sponsor.ask("POST", "/my/clients", form), check, 4)

@@ -1,9 +1,13 @@
 import Foundation
 import Intake
+import Ledger
+import LedgerSchema
 import PortalCore
 import Primitives
 import Synchronization
 import Testing
+import Wire
+import Workflows
 
 @testable import Client
 @testable import PortalAutomation
@@ -34,12 +38,12 @@ extension TestMember {
 }
 
 /// Calls a closure before it passes each request to a node.
-private struct ObservedNode: NodeTransport {
+struct ObservedNode: NodeTransport {
     let client: NodeClient
-    let observe: @Sendable () async throws -> Void
+    let observe: @Sendable (NodeRequest) async throws -> Void
 
     func send(_ request: NodeRequest) async throws -> NodeClient.Answer {
-        try await observe()
+        try await observe(request)
         let target = request.url.absoluteString.replacing(/^http:..\w+/, with: client.memberURL)
         return try await client.transport.send(
             NodeRequest(
@@ -176,7 +180,7 @@ extension RoutineTests {
             try await member.order(redemption)
             try await member.order(redemption, of: .neighbour)
             let key = try await member.store.orders(of: TestAccount.owner.id)[0].publicKey
-            try await member.failing("INSERT ON outbox", when: "new.scope LIKE '\(key.hex)%'") {
+            try await member.failing("INSERT ON request", when: "new.signer = x'\(key.hex)'") {
                 try await member.run(at: midnight(2027, 12, 5))
                 #expect(try await member.redemptions() == [40])
                 try await member.run(at: midnight(2028, 1, 5))
@@ -184,6 +188,32 @@ extension RoutineTests {
             }
             try await member.retry()
             #expect(try await member.redemptions() == [7, 15, 20, 40])
+        }
+    }
+
+    @Test func `an order that loses its D-RECs to a transfer chooses others`() async throws {
+        try await TestMember.run { member in
+            try await member.generate(80)
+            try await member.order(redemption)
+            member.clock.advance(
+                seconds: try midnight(2027, 12, 5).rawValue - member.clock.now.rawValue)
+            let signer = try member.signer(.owner)
+            let isFirst = Mutex(true)
+            let node = ObservedNode(client: member.context.client) { request in
+                guard request.method == .post, isFirst.withLock({ exchange(&$0, with: false) })
+                else { return }
+                _ = try await TransferRequest(
+                    .amount(5, EnergyOrigin()), to: .account(AccountID(4))
+                )
+                .run(as: OperationRequest("transfer"), by: signer, channel: .api) { _ in }
+            }
+            let client = NodeClient(transport: node, clock: member.clock.wall)
+            let routine = RunOrders(
+                try PortalContext(folder: member.context.folder, client: client))
+            let now = member.clock.now
+            for _ in 1...2 { try await routine.run(routine.due(at: now)[0], at: now) }
+            #expect(try await member.balance(of: .buyer) == 5)
+            #expect(try await member.redemptions() == [40])
         }
     }
 
@@ -197,7 +227,7 @@ extension RoutineTests {
             let now = member.clock.now
             let observed = Mutex<RunOrders?>(nil)
             let seen = Mutex<Set<RunOrders.Item>>([])
-            let node = ObservedNode(client: member.context.client) {
+            let node = ObservedNode(client: member.context.client) { _ in
                 guard let routine = observed.withLock({ $0 }) else { return }
                 let due = try await routine.due(at: now)
                 seen.withLock { $0.formUnion(due) }
