@@ -176,6 +176,9 @@ class AttestedCommandTests(AttestedNetwork):
             self.assertEqual(["outside the period" not in result.stderr, "for its electricity" in page,
                               "in 2025 and 2026 (" not in page, "outside the period" not in page],
                              [is_inside] * 4, page)
+            saved = self.network.get(f"/redemptions/{self.last_entry()}")[1].decode()
+            result = self.verified(self.write("saved.html", saved), "--genesis", self.path("net/genesis.json"))
+            self.assertEqual(result["verdict"], "good", result["pageDifference"])
 
     def test_a_registrar_is_shown_amounts_and_odd_dates_and_the_history_names_the_registry(self):
         project, _ = self.project("DATES")

@@ -2,6 +2,7 @@
 
 import datetime
 
+from harness.edited_statements import forged
 from harness.portal_client import PortalNetwork
 
 HEADER = "deviceExternalId,paidAt,paidDays\n"
@@ -63,6 +64,9 @@ class PaymentTests(PortalNetwork):
         pages = [self.network.get(f"/redemptions/{entries}")[1].decode()
                  for entries in (derived, measured, f"{derived},{measured}")]
         self.assertIn("include energy derived from payments", pages[0])
+        unqualified = forged(pages[0].encode(), " They include energy derived from payments.", "").decode()
+        self.assertEqual([self.verified(self.write("saved.html", page), "--genesis", self.path("net/genesis.json"))
+                          ["verdict"] for page in (pages[0], unqualified)], ["good", "invalid"])
         self.assertNotIn("derived from payments", pages[1])
         self.assertIn(f"derived from payments is in #{derived}.", pages[2])
 

@@ -1,6 +1,5 @@
 """Edits of a saved statement that no verifier may pass, and ways of saving it that all must."""
 
-import contextlib
 import re
 
 from proof_pieces import Refused
@@ -22,12 +21,16 @@ def without_checksum(page):
     return re.sub(rb'<meta name="drec-checksum"[^>]*>', b"", page)
 
 
+def resealed(page):
+    """With its checksum computed again, as a forger would, if the page has one and can still be read."""
+    try:
+        return re.sub(rb'(?<="drec-checksum" content=")\w+', Page(page).checksum.encode(), page)
+    except Refused:
+        return page
+
+
 def forged(page, pattern, replacement):
-    """An edit by somebody who computes the checksum again, if the page has one and can still be read."""
-    changed = edited(page, pattern, replacement)
-    with contextlib.suppress(Refused):
-        changed = re.sub(rb'(?<="drec-checksum" content=")\w+', Page(changed).checksum.encode(), changed)
-    return changed
+    return resealed(edited(page, pattern, replacement))
 
 
 def forgeries(page):

@@ -297,9 +297,43 @@ class BadNewsTests(TodaysStanding):
         self.drec("recall", "confirm", self.open_recall(), "--yes", *self.confirmer)
         self.drec("device", "suspend", self.real, "--reason", "falseData", "--note", "Odd", *self.initiative)
         assert_today(fetch(f"/v1/drecs/{series}1..1700"), "faulty", 1_700, 1_500, 200)
-        for path, limits in (f"/v1/devices/{self.real}", 1), (f"/v1/accounts/{self.holder}", 0):
-            result = self.drec("verify", fetch(path), *genesis, *online, "--json", says="no node was asked")
-            self.assertEqual(len(json.loads(result.stdout)["statement"]["limits"]), limits)
+        self.assertEqual(self.today(fetch(f"/v1/devices/{self.real}"))["standing"], "doubted")
+        self.assertEqual(self.shown_today(page, self.path("late.json")), "doubted")
+
+    def test_a_proof_is_valid_exactly_until_something_happens_to_its_subject(self):
+        self.sell()
+        series = self.sold.removesuffix("1..1000")
+        _, (_, page) = self.small_and_large()
+        paths = {"history": f"drecs/{series}1..500/proof", "state": f"drecs/{series}1..500/proof?depth=holdings",
+                 "device": f"devices/{self.ghost}/proof", "account": f"accounts/{self.holder}/proof"}
+
+        def save(name):
+            return self.write(f"{name}.json", self.network.get(f"/v1/{paths[name]}")[1].decode())
+
+        def there_and_back():
+            self.drec("transfer", f"{series}1..500", "--to", self.producer, *self.buys)
+            self.drec("transfer", f"{series}1..500", "--to", self.holder, *self.owner)
+
+        def others_work():
+            self.drec("transfer", f"{series}501..600", "--to", self.producer, *self.buys)
+            self.report("GHOST", NEXT)
+
+        def revise_and_suspend():
+            self.drec("device", "update", self.ghost, "--capacity-kw", "21", *self.owner)
+            self.drec("account", "suspend", self.holder, "--reason", "other", *self.initiative)
+
+        files = {name: save(name) for name in paths}
+        # None of these changes has a wording of its own.
+        for event, changed in (others_work, []), (there_and_back, ["history"]), (
+                revise_and_suspend, ["device", "account"]):
+            event()
+            for name, file in files.items():
+                standing = "outOfDate" if name in changed else "valid"
+                self.assertEqual((self.today(file)["standing"], self.shown_today(page, file)), (standing, standing),
+                                 (event.__name__, name))
+                save(name)
+        page.route("**/proof?*", lambda route: route.fulfill(status=404))
+        self.assertEqual(self.shown_today(page, files["history"]), "unknown")
 
     def test_a_recall_in_the_browser_starts_at_the_devices_midnight(self):
         self.sell()

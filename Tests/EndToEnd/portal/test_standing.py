@@ -14,6 +14,7 @@ import pathlib
 import re
 import shlex
 
+from harness.edited_statements import forged
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
 from harness.processes import poll
@@ -284,6 +285,9 @@ class StandingTests(PortalNetwork):
             result = self.verified(self.write("saved.html", page), "--genesis", self.path("net/genesis.json"))
             verdict = "good" if redemption["standing"] == "redeemed" else "faulty"
             self.assertEqual(result["verdict"], verdict, result["pageDifference"])
+            if "PJM-GATS" in page and verdict == "good":
+                other = self.write("saved.html", forged(page.encode(), r"(PJM-GATS</bdi>, \w+\s+)", r"\g<1>1").decode())
+                self.assertFalse(self.verified(other, "--genesis", self.path("net/genesis.json"))["holds"])
 
     def test_offers_and_statements_show_their_faults(self):
         buyer, seller = self.member("buyer", self.buyer), self.member("seller", self.school)

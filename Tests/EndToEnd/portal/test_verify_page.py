@@ -31,7 +31,7 @@ from harness import (
     proof_network,
     signature_vectors,
 )
-from harness.edited_statements import edited, forgeries, saved_copies, without_checksum
+from harness.edited_statements import edited, forged, forgeries, saved_copies, without_checksum
 from harness.processes import PATIENCE
 from harness.proof_network import OPENING
 from harness.running_network import RunningNetwork
@@ -585,6 +585,30 @@ class VerificationPageTests(RunningNetwork):
         self.addCleanup(self.drec, "device", "reinstate", "D1", *self.initiative)
         assert_verdict(self.statement(), "faulty")
         self.assertIn("suspended device", self.page.inner_text("#state.state-faulty h2"))
+
+    def test_a_statement_needs_its_qualifiers_and_its_redeemers_proved_name(self):
+        key = self.path("energy.key")
+        account = self.json("account", "register", "--kind", "buyer", "--name", "24 kWh Energy Ltd", "--country", "IND",
+                            "--new-key", key, *self.initiative)["events"][0]["account"]
+        self.device(self.developer, "three")
+        self.submit("third.csv", "device,start,end,wh\nthree,2021-05-01T06:00:00Z,2021-05-01T16:00:00Z,3000\n")
+        self.drec("transfer", "DREC101-2021-1..3", "--to", account, *self.developer)
+        genesis, other = pathlib.Path(self.genesis).read_bytes(), base64.b64encode(self.raw("A3")).decode()
+        for serial, (language, location, year) in enumerate(
+                [("en", "DEU", "2021"), ("es", "KEN", "2022"), ("fr", "DEU", "2022")], 1):
+            entry = self.json("redeem", f"DREC101-2021-{serial}", "--beneficiary", "Acme", "--location", location,
+                              "--purpose", "9 MWh", "--year", year, "--key", key, "--account", account)["entry"]
+            page = self.statement(entry, language)
+            own = r"<bdi>24 kWh Energy Ltd</bdi>"
+            for name, saved in [
+                    ("genuine", page), ("no qualifier", forged(page, r'(class="lead">.*?\)\.) [^<]*', r"\1")),
+                    ("no agent", forged(page, own + ", [^<]*", "")),
+                    ("another agent", forged(page, f"{own}(.*){own}", r"<bdi>Buyer</bdi>\1<bdi>Buyer</bdi>")),
+                    ("another account's proof", forged(page, r'(?<="text/plain">)[^<]*', other)),
+                    ("no proof of the name", forged(page, r'<script type="text/plain">.*?</script>', ""))]:
+                verdict = "good" if saved == page else "invalid"
+                self.assertEqual(self.judge(saved, saved == page, name)["verdict"], verdict, name)
+                self.assertEqual(verify_proofs.Proof(saved, genesis).run().verdict, verdict, name)
 
     def drop(self, *files):
         """Drops files, each a name and its bytes, all at once."""

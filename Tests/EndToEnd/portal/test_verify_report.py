@@ -149,6 +149,31 @@ class ReportPageTests(ClaimNetwork):
         self.assertEqual(choose_file(self.page, saved)["report"], report)
         self.assertEqual(self.json("verify", str(saved), "--genesis", str(genesis))["report"], report)
 
+    def test_a_report_is_out_of_date_exactly_when_todays_proofs_give_another(self):
+        project, device = self.project("EAC", "--grid-connection", "captive")
+        self.issued(self.readings("EAC", june=2_000_000))
+        eacs = f"EAC{project}-2025-1..2"
+        self.drec("registry", "request", eacs, "--programme", "3", *self.owner)
+        self.anchor(eacs, 7001)
+        self.claim("Newark,USA,2025-01-01,2026-01-01,2000000\n", period=("--year", "2025"))
+        file = self.directory + ".zip"
+        self.page = self.enterContext(self.browser.new_page())
+        self.page.goto(f"{self.home}/verify")
+
+        def assert_verdict(verdict):
+            self.assertEqual(self.verified(file, "--genesis", self.genesis, "--online", self.home)["verdict"], verdict)
+            self.assertEqual(choose_file(self.page, file)["verdict"], verdict)
+
+        self.drec("device", "update", device, "--capacity-kw", "151", *self.owner)
+        assert_verdict("good")
+        # A node cuts a part that has grown too large, and is asked for the rest.
+        self.page.route("**/v1/proofs/DREC*-1..2000", lambda route: route.continue_(url=route.request.url[:-1]))
+        with self.page.expect_request("**-201..2000"):
+            assert_verdict("good")
+        self.drec("registry", "retired", eacs, "--id", "R-9", "--on", "2026-01-15", "--document", self.programmes,
+                  *self.registrar)
+        assert_verdict("outOfDate")
+
     def test_caveats_come_first_and_each_outcome_is_accessible(self):
         self.redeem_by_hand(f"{self.school()}-1")
         earlier = self.claim(nairobi(3000))["claim"]
