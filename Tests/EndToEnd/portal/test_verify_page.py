@@ -597,7 +597,8 @@ class VerificationPageTests(RunningNetwork):
         for serial, (language, location, year) in enumerate(
                 [("en", "DEU", "2021"), ("es", "KEN", "2022"), ("fr", "DEU", "2022")], 1):
             entry = self.json("redeem", f"DREC101-2021-{serial}", "--beneficiary", "Acme", "--location", location,
-                              "--purpose", "9 MWh", "--year", year, "--key", key, "--account", account)["entry"]
+                              "--purpose", "9 MWh", "--year", year, "--vintage", "2021", "--key", key,
+                              "--account", account)["entry"]
             page = self.statement(entry, language)
             own = r"<bdi>24 kWh Energy Ltd</bdi>"
             for name, saved in [
