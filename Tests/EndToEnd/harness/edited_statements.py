@@ -66,6 +66,8 @@ def forgeries(page):
         yield name, forged(page, pattern, replacement)
     if b"<ol class" in page:
         yield "more energy in the history", edited(page, r"(<ol class.*?\d)(\s+kWh)", r"\g<1>000\2")
+    if b'<ol class="life' in page:
+        yield "another beneficiary in the history", edited(page, r"(</strong> (?:for|by) <bdi>)", r"\1Not ")
 
 
 def saved_copies(page):

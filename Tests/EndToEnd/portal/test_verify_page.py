@@ -576,8 +576,8 @@ class VerificationPageTests(RunningNetwork):
         for saved in saved_copies(page):
             assert_verdict(saved, "good")
         assert_verdict(without_checksum(page), "invalid")
-        for name, forged in forgeries(page):
-            assert_verdict(forged, "invalid", name)
+        for name, changed in forgeries(page):
+            assert_verdict(changed, "invalid", name)
         assert_verdict(edited(page, r"\d(\s+kW\b)", r"99\1"), "invalid", "a fact that only the checksum covers")
         self.assertEqual(self.page.inner_text("#state.state-failed h2"), "The statement does not hold")
         # No proof shows a suspension, but the page that was saved during it does.
