@@ -119,9 +119,8 @@ extension RoutineTests {
         }
     }
 
-    @Test(arguments: [true, false])
-    func `a lapsed recall's D-RECs are doubted until it is decided`(byInitiative: Bool) async throws
-    {
+    @Test(arguments: ["late", "anew", "withdrawn"])
+    func `a lapsed recall's D-RECs are doubted until it is decided`(decision: String) async throws {
         try await TestMember.run { member in
             let period = "--until \(member.ago(2))"
             let lapsed = try await member.openRecall()
@@ -137,9 +136,12 @@ extension RoutineTests {
             try await member.asSecondAuditor("recall dismiss \(member.latestRecall())", id: "A8")
             #expect(try await member.doubted(of: .buyer) == 60)
 
-            try await member.asSecondAuditor(reopening, id: byInitiative ? "A8" : "A7")
-            let dismissal = try await "recall dismiss \(member.latestRecall())"
-            if byInitiative {
+            if decision != "late" {
+                try await member.asSecondAuditor(reopening, id: decision == "anew" ? "A8" : "A7")
+            }
+            let number = try await decision == "late" ? "\(lapsed)" : "\(member.latestRecall())"
+            let dismissal = "recall dismiss \(number)"
+            if decision != "withdrawn" {
                 try await member.drec(dismissal, as: .initiative)
             } else {
                 try await member.asSecondAuditor(dismissal)

@@ -91,8 +91,8 @@ extension ProtoRecallStatus: Labelled {
         case .lapsed:
             Phrase(
                 """
-                Nobody decided the appeal. The certificates are doubted until a reviewer opens a \
-                new recall of them, and the initiative dismisses it.
+                Nobody decided the appeal. The certificates are doubted until the initiative \
+                dismisses this recall or a new one.
                 """)
         case .dismissed, .unspecified, .UNRECOGNIZED:
             Phrase("Only certificates that were already replaced stay recalled.")

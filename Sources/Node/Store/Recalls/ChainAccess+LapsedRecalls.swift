@@ -6,7 +6,7 @@ import Wire
 /// A recall that lapses after its appeal frees its D-RECs in the ledger, although two reviewers
 /// found them false and nobody decided otherwise. They stay in doubt until somebody does.
 ///
-/// The ledger takes no further step in a lapsed recall, so the decision needs a new recall.
+/// Before rules 11 a lapsed recall cannot be dismissed, so a new recall can decide it too.
 extension ChainAccess {
     /// The D-RECs of the lapsed ones among some recalls, less those that a later one has cleared.
     func undecidedRanges(of recalls: [RecallRecord]) throws -> [DRECRange] {

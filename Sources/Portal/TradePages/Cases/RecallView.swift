@@ -190,7 +190,8 @@ struct RecallView {
             steps.append((.appeal, tr("Appeal")))
         }
         if visitor.isInitiative,
-            status == .open || status.isContestable || recall.pending.reviewerBanned == true
+            [.open, .lapsed].contains(status) || status.isContestable
+                || recall.pending.reviewerBanned == true
         {
             steps.append((.dismiss, tr("Dismiss the recall")))
         } else if status == .open, visitor.account == recall.first.opener {

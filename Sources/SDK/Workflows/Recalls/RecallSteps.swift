@@ -239,11 +239,14 @@ struct RecallSteps: Planner {
         // A step that became a proposal has left its recall as it was.
         var decided: Set<LogIndex?> = []
         for case .recall(let action) in plan.earlierActions { decided.insert(action.recall) }
-        let due: [V1.Recall] = recall.recalls.filter { !decided.contains($0.entry) }.filter {
+        let undecided: [V1.Recall] = recall.recalls.filter { !decided.contains($0.entry) }
+        var due: [V1.Recall] = undecided.filter {
             step == .uphold
                 ? $0.status == .appealed
                 : $0.status == .open || $0.status.isContestable || $0.reviewerBanned == true
         }
+        // Older rules refuse a late dismissal, which must not hold up a timely one.
+        if step == .dismiss, due.isEmpty { due = undecided.filter { $0.status == .lapsed } }
         guard !due.isEmpty || !isFirstRound else { throw refusal(of: recall) }
         try await explain(note, about: recall)
         try await plan.add(asManyAsFit: due.map { .init(.recall(ProtoRecall(step, of: $0))) })
