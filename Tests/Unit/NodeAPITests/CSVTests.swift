@@ -71,7 +71,7 @@ struct CSVTests {
                 "formerSponsor", "sponsorChanged", "earlierCoverage", "clients", "otherDraws",
                 "void", "declaration", "allowanceWattHours", "facilities",
                 "approvalEndedByEntry", "certificates", "step", "certified", "earlierReview",
-                "refills", "closed",
+                "refills", "closed", "group", "round", "conditions", "refersBack",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }

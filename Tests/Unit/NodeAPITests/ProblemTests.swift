@@ -76,7 +76,7 @@ import Testing
         method: HTTPRequest.Method
     ) async throws {
         let names = routeNames(for: .everyone, gateway: SampleGateway())
-        #expect(names.count == 108)
+        #expect(names.count == 109)
         for name in names {
             #expect(name.hasPrefix("GET /"))
             let path = String(name.dropFirst(4)).replacing("{id}", with: "A1")
