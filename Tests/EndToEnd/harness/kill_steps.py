@@ -24,8 +24,11 @@ def build_library(name="kill_at_step"):
 class KillSteps(unittest.TestCase):
     """The node is killed before and after each commit to the portal's file."""
 
+    #: The newest, unless a class names others.
+    rules = None
+
     def setUp(self):
-        self.site = site = PortalCluster(authorities=1)
+        self.site = site = PortalCluster(authorities=1, rules=self.rules)
         self.counter = os.path.join(site.folder, "counter")
         with open(self.counter, "wb") as file:
             file.write(bytes(8))

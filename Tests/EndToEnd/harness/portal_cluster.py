@@ -16,13 +16,16 @@ from harness.portal_client import Client
 
 
 class PortalCluster:
-    def __init__(self, authorities, portal_on_observer=False):
+    def __init__(self, authorities, portal_on_observer=False, rules=None):
         self.folder = processes.folder("drec portal ")
         # A network of one node has no port for peers.
         observers = int(authorities == 1 or portal_on_observer)
         self.network = Network(self.folder, authorities=authorities, observers=observers,
                                trial_because="readings with fixed dates")
         processes.at_end(self.network.close)
+        if rules:
+            genesis = pathlib.Path(self.network.directory, "genesis.json")
+            genesis.write_text(re.sub(r'("rules": ?)\d+', rf"\g<1>{rules}", genesis.read_text()))
         self.node = self.network.nodes[-1 if portal_on_observer else 0]
         self.port = processes.free_port()
         self.node.write(portal={"port": self.port})

@@ -11,7 +11,7 @@ import unittest
 import pytest
 
 from harness.kill_steps import CUT_OFF, KillSteps
-from harness.portal_client import PASSWORD
+from harness.portal_client import PASSWORD, Client
 from harness.portal_cluster import PortalCluster
 from harness.processes import poll
 
@@ -95,6 +95,33 @@ class KillTests(KillSteps):
             self.assertEqual(site.redeemed(), [5] * step)
             if not was_killed:
                 return self.assertGreater(step, 8)
+
+
+@unittest.skipUnless(shutil.which("cc"), "the kills need a C compiler")
+class SingleStepTests(KillSteps):
+    """Under rules 10, the portal's journal stands in for the ledger's operations."""
+
+    rules = 10
+
+    test_a_transfer_by_token = KillTests.test_a_transfer_by_token
+    test_a_monthly_order = KillTests.test_a_monthly_order
+
+    @pytest.mark.slow
+    def test_a_suspension_gets_its_reason_once(self):
+        site = self.site
+        initiative = ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"]
+        staff = Client(site.port)
+        staff.join(site.drec("portal", "invite", "Ida", "--config", site.node.configuration, *initiative)
+                   .stdout.strip(), "ida")
+        site.token, site.account = staff.token(roles="all"), "A1"
+
+        def check(step, answer):
+            self.assertEqual(answer[0], 200, answer)
+            self.assertEqual(len(list(site.node.pages("/v1/documents?kind=case"))), step)
+            site.drec("device", "reinstate", "D1", *initiative)
+
+        self.at_every_step(
+            lambda step: site.act("device-suspend", {"device": "D1", "note": "No meter"}, f"check {step}"), check, 6)
 
 
 class RestoreTests(unittest.TestCase):

@@ -35,6 +35,7 @@ struct PlatformError: Error {
         case let doubt as Unconfirmed: self.init(.conflict, doubt.description)
         case let problem as ImportProblem:
             self.init(.conflict, problem.platformText, refusal: problem.number)
+        case let other as KeyOfOtherRequest: self.init(.unprocessableContent, other.description)
         case is KeyIsPaused: self.init(.serviceUnavailable, KeyIsPaused.phrase.description)
         case let failure as ClientFailure:
             self.init(

@@ -58,7 +58,8 @@ extension PlatformRequest {
         // The invitation makes an administrator, so only the page Clients shows one.
         let id: AccountID = try await service.authenticator.register(
             request, for: person, lending: OrganizationType(request.kind).lentRoles,
-            by: service.context.signer(sponsor.id, caller.key)
+            by: service.context.signer(sponsor.id, caller.key),
+            as: operation("platform-register", roles: .admin)
         ) {
             let others: [V1.Account] = try await client.clients(TotalsQuery(sponsor.id)).map(
                 \.account)

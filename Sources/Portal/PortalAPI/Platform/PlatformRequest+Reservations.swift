@@ -26,22 +26,26 @@ extension PlatformRequest {
         }
         let isOpen: Bool = try fields.flag("authorityToExceed")
         let label: PortalStore.ReservationLabel = try label(fields, isOpen: isOpen)
-        var request: ReservationRequest = ReservationRequest(
-            .listed(try await reservable(in: start..<end, fields)),
-            period: Period(start: start, end: end))
-        // The platform's frequency is a pace of issuing; the ledger's excludes longer readings.
-        request.isInDays = false
-        request.frequency = .quarterly
-        request.kilowattHours = isOpen ? 0 : label.kilowattHours
-        if fields["reservationExpiryDate"] != nil {
-            let expiry: Timestamp = try fields.time("reservationExpiryDate")
-            guard expiry >= end else {
-                throw fields.problem("reservationExpiryDate", "must not be before the end")
+        let done: FinishedOperation<Void> = try await signer.run(
+            operation("platform-reserve", roles: .trading), channel: .api
+        ) { plan in
+            var request: ReservationRequest = ReservationRequest(
+                .listed(try await reservable(in: start..<end, fields)),
+                period: Period(start: start, end: end))
+            // The platform's frequency is a pace of issuing; the ledger's excludes longer readings.
+            request.isInDays = false
+            request.frequency = .quarterly
+            request.kilowattHours = isOpen ? 0 : label.kilowattHours
+            if fields["reservationExpiryDate"] != nil {
+                let expiry: Timestamp = try fields.time("reservationExpiryDate")
+                guard expiry >= end else {
+                    throw fields.problem("reservationExpiryDate", "must not be before the end")
+                }
+                request.lateSeconds = expiry.rawValue - end.rawValue
             }
-            request.lateSeconds = expiry.rawValue - end.rawValue
+            plan.add(try await Trading(account, client).preview(request).action)
         }
-        let entry: LogIndex = try await signer.run(.init("reserve", roles: .trading), channel: .api)
-        { $0.add(try await Trading(account, client).preview(request).action) }.firstReceipt().index
+        let entry: LogIndex = try done.firstReceipt().index
         try await store.remember(label, of: entry)
         return try await json(of: reservation(entry))
     }

@@ -24,6 +24,7 @@ struct PlatformRequest: Sendable {
     let body: PlatformBody
     private(set) var account: AccountID
     private(set) var namesAccount: Bool = false
+    private let idempotencyKey: String?
 
     var client: NodeClient { service.context.client }
     var store: PortalStore { service.context.store }
@@ -37,7 +38,7 @@ struct PlatformRequest: Sendable {
 
     init(
         _ service: PlatformService, _ caller: TokenClient, name: String, query: PlatformFields,
-        body: PlatformBody
+        body: PlatformBody, idempotencyKey: String?
     )
         async throws
     {
@@ -46,6 +47,7 @@ struct PlatformRequest: Sendable {
         self.name = name.singleLine
         self.query = query
         self.body = body
+        self.idempotencyKey = idempotencyKey
         account = caller.account
         let texts: [String] = ["organizationId", "orgId"].flatMap {
             [query[$0.lowercased()], body.json.members[$0]?.cell].compactMap(\.self)
@@ -64,6 +66,14 @@ struct PlatformRequest: Sendable {
             account = named
             namesAccount = true
         }
+    }
+
+    /// The operation that the request's Idempotency-Key names, or a new one.
+    func operation(_ name: String, roles: KeyRoles) throws -> OperationRequest {
+        guard let idempotencyKey else { return OperationRequest(name, roles: roles) }
+        return service.context.outbox.request(
+            name, key: idempotencyKey, input: try body.json.bytes(), roles: roles,
+            from: caller.account, journal: JournalKey("api \(caller.token.hex) \(idempotencyKey)"))
     }
 
     static func query(of http: Request) -> PlatformFields {

@@ -73,7 +73,8 @@ package struct PlatformService: Service {
         defer { if let file { try? FileManager.default.removeItem(atPath: file) } }
         let request: PlatformRequest = try await PlatformRequest(
             self, caller, name: route.segments.firstIndex(of: "*").map { names[$0] } ?? "",
-            query: query, body: PlatformBody(http, uploadTo: file))
+            query: query, body: PlatformBody(http, uploadTo: file),
+            idempotencyKey: http.idempotencyKey)
         return try await withThrowingTaskGroup(of: Response?.self) { group in
             group.addTask { try await route.handle(request) }
             group.addTask {

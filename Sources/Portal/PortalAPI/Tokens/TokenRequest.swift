@@ -14,6 +14,13 @@ import Primitives
 import Wire
 import Workflows
 
+extension Request {
+    /// An empty one would make all of a careless client's requests the same.
+    var idempotencyKey: String? {
+        HTTPField.Name("Idempotency-Key").flatMap { headers[$0] }.flatMap { $0.isEmpty ? nil : $0 }
+    }
+}
+
 /// A request with a valid token.
 struct TokenRequest: Sendable {
     var http: Request
@@ -76,10 +83,6 @@ struct TokenRequest: Sendable {
         }
     }
 
-    private var idempotencyKey: String? {
-        HTTPField.Name("Idempotency-Key").flatMap { http.headers[$0] }
-    }
-
     /// The operation that the Idempotency-Key names, for work that the portal can finish by itself.
     ///
     /// - Parameter content: the body as the journal knows it.
@@ -87,7 +90,9 @@ struct TokenRequest: Sendable {
         _ work: StoredWork, roles: KeyRoles, content: [UInt8], scope: JournalKey.Scope? = nil,
         isMove: Bool = false
     ) -> OperationRequest {
-        guard let key = idempotencyKey else { return OperationRequest(work.name, roles: roles) }
+        guard let key = http.idempotencyKey else {
+            return OperationRequest(work.name, roles: roles)
+        }
         return context.outbox.request(
             work, key: key, roles: roles, from: caller.account,
             journal: journal(key, content, scope: scope, isMove: isMove))
@@ -99,7 +104,7 @@ struct TokenRequest: Sendable {
     func operation(
         _ name: String, roles: KeyRoles, content: [UInt8], scope: JournalKey.Scope? = nil
     ) -> OperationRequest {
-        guard let key = idempotencyKey else { return OperationRequest(name, roles: roles) }
+        guard let key = http.idempotencyKey else { return OperationRequest(name, roles: roles) }
         return context.outbox.request(
             name, key: key, input: Array((http.uri.query ?? "").utf8) + [0] + content, roles: roles,
             from: caller.account, journal: journal(key, content, scope: scope, isMove: false))
