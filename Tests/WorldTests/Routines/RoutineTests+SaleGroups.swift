@@ -182,7 +182,7 @@ extension RoutineTests {
             try await member.drec(
                 "project publish --project \(page) --price 120 --consent yes", as: .owner)
             #expect(try await publish(name: "Schools", price: "90").text.contains("“120.00”"))
-            #expect(try await publish(name: "Clinics", price: "100.00").status == 200)
+            #expect(try await publish(name: "Clinics", price: "100.00").status == 303)
             let listing = try await member.context.client.get(.page(LogIndex(UInt64(page))))
             #expect(listing.name == "Clinics" && listing.price == 12_000)
         }
