@@ -5,6 +5,7 @@ import os
 import shutil
 import stat
 
+from harness.lost_answers import finished, interrupted, latest_entry, once
 from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 
 
@@ -166,6 +167,48 @@ class AccountTests(RunningNetwork):
             told = self.drec(*take, "--key", takeover).stderr
             takeover = self.path(f"{name}-takeover.key")
             self.assertIn(takeover, told)
+
+    def test_a_registration_whose_answer_is_lost_has_one_account_its_profile_and_its_takeover_key(self):
+        for arrives in True, False:
+            before, note = latest_entry(self), "it's $HOME; `a`\u200d"
+            account = once(
+                self, "account", "register", "--kind", "buyer", "--name", f"Lost {arrives}", "--country", "KEN",
+                "--profile", f"note={note}", "--new-key", self.path(f"lost {arrives}.key"), *self.initiative,
+                arrives=arrives)
+            self.assertEqual(latest_entry(self), before + 1)
+            number, takeover = account.stdout.split()[0], account.stderr.split("takeover key: ")[1].split(". Store")[0]
+            profile = self.json("account", "profile", "show", number, *self.initiative)
+            self.assertEqual([field["value"] for field in profile["fields"]], [note])
+            fresh = self.path(f"fresh {arrives}.key")
+            taken = once(self, "account", "take-over", "--new-key", fresh, "--key", takeover, "--account", number)
+            self.assertIn(f"fresh {arrives}-takeover.key", taken.stderr)
+            self.assertFalse(os.path.exists(self.path(f"fresh {arrives}-takeover-2.key")))
+
+    def test_a_repeated_change_reports_the_first_one_although_the_state_has_moved_on(self):
+        account, owner = self.register("buyer")
+        grant = interrupted(self, "account", "delegation", "set", "A2", "--roles", "trading", "--json", *owner)
+        entry = latest_entry(self)
+        self.drec("account", "delegation", "end", "A2", *owner)
+        self.assertEqual(json.loads(finished(self, grant).stdout)["entry"], entry)
+        self.assertEqual(self.json("show", account)["delegates"], [])
+        saved = self.path(f"profile {account}.json")
+        root = once(self, "account", "profile", "commit", "a=b", "--save", saved, *owner, arrives=False).stdout.split()[4]
+        self.drec("account", "profile", "upload", saved, says=root)
+        rotation = ("account", "keys", "add", self.path(f"new {account}.key"), "--roles", "all", "--remove", owner[1])
+        self.assertIn("1 added, 1 removed", once(self, *rotation, *owner).stdout)
+
+    def test_a_key_serves_one_request_however_that_is_written(self):
+        _, owner = self.register("buyer")
+        grant, key = ("account", "delegation", "set", "A2"), ("--idempotency-key", "order 81")
+        first = self.json(*grant, "--roles", "trading", *key, *owner)
+        copy = shutil.copy(owner[1], self.path("copy of a key"))
+        self.drec(*grant, *key, "--key", copy, *owner[2:], "--roles=trading", says=f"entry #{first['entry']},")
+        self.drec(*grant, "--roles", "metering", *key, *owner, code=REFUSED, says="--idempotency-key: This")
+        self.drec(*grant, "--roles", "metering", "--idempotency-key", "", *owner, code=USAGE)
+        self.assertEqual(latest_entry(self), first["entry"])
+        self.drec("account", "delegation", "end", "A2", *key, *owner, says="no longer")
+        for command in ("readings", "submit", "x.csv"), ("parameters", "policy"):
+            self.drec(*command, *key, *owner, code=USAGE, says="--idempotency-key")
 
     def test_bad_keys(self):
         account, owner = self.register("buyer")

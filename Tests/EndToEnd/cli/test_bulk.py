@@ -7,6 +7,7 @@ import pytest
 
 from harness.attested_network import MONTHS, AttestedNetwork
 from harness.daily_readings import reads
+from harness.lost_answers import finished, interrupted, once
 from harness.proxy import Proxy
 from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 
@@ -54,7 +55,7 @@ class Rooftops(AttestedNetwork):
 class MonthTests(Rooftops):
     """One rooftop more than an attestation takes, each a facility of its own."""
 
-    count, route = 257, "/v1/submissions"
+    count, route = 257, "/v1/transactions"
 
     @pytest.mark.slow
     def test_a_month_takes_each_party_few_commands(self):
@@ -160,14 +161,45 @@ class SetTests(Rooftops):
             self.drec("attestation", "attest", "--owner", owner[3], "--file", file, *attestor, says="3 attested")
         issue = ("attestation", "issue", "--all", "--owner", owner[3], *self.buyer)
         self.drec("account", "suspend", owner[3], *self.initiative)
-        self.assertEqual(self.summary(*issue, code=REFUSED), {"refused": 3})
+        self.assertEqual(self.summary(*issue, "--idempotency-key", "june", code=REFUSED), {"refused": 3})
         self.drec("account", "approve", owner[3], *self.initiative)
         self.network.kill()
         self.network.start()
-        self.assertEqual(self.summary(*issue), {"issued": 3})
+        self.assertEqual(self.summary(*issue, "--idempotency-key", "june"), {"issued": 3})
         self.drec("attestation", "revoke", str(entries[1]), "--reason", "fraud", "--yes", *self.auditor)
         self.assertEqual(self.summary("registry", "request", "--all", "--programme", "3", *owner), {"requested": 2})
         self.assertNotIn("issued", self.summary(*issue))
+
+    def test_each_step_of_a_month_happens_once_although_its_answer_is_lost(self):
+        owner = self.account("developer")
+        names, _ = self.fleet("lost", 3, owner)
+        table = self.write("lost.csv", "device,facility\n" + "".join(f"{name},site {name}\n" for name in names))
+        enrol = ("pool", "enrol", table, "--programme", "3", "--region", "US-NJ", "--from", "2025-01-01", *owner)
+        self.assertIn("3 enrolled", once(self, *enrol).stdout)
+        file = self.month(dict.fromkeys(names, 1_100_000))
+        self.drec("readings", "submit", file, *owner)
+        for attestor, arrives in (self.auditor, True), (self.operator, False):
+            attest = ("attestation", "attest", "--owner", owner[3], "--file", file, *attestor)
+            self.assertIn("3 attested", once(self, *attest, arrives=arrives).stdout)
+        issue = interrupted(self, "attestation", "issue", "--all", *owner)
+        july = self.month(dict.fromkeys(names, 1_000), "july")
+        self.drec("readings", "submit", july, *owner)
+        for attestor in self.auditor, self.operator:
+            self.drec("attestation", "attest", "--owner", owner[3], "--file", july, *attestor)
+        self.assertIn("3 issued", finished(self, issue).stdout)
+        self.assertEqual(self.summary("attestation", "issue", "--all", *owner), {"issued": 3})
+
+        requested = self.rows("registry", "request", "--all", "--programme", "3", *owner)["requested"]
+        rows = "eacs,number\n" + "".join(f"{row['eacs']},{7_000 + place}\n" for place, row in enumerate(requested))
+        record = ("registry", "record-all", self.write("lost.csv", rows), "--issued", "2025-08-31", "--document",
+                  self.programmes, "--idempotency-key", "august", *self.registrar)
+        self.assertIn("3 recorded", once(self, *record).stdout)
+        self.write("lost.csv", rows.replace("7000", "8000"))
+        self.refused(*record, says="another request")
+        sell = ("offer", "sell-all", "--programme", "3", "--price", "85", "--until", NEXT_MONTH, *owner)
+        self.assertIn("3 offered", once(self, *sell).stdout)
+        once(self, "units", "send", "7", "--to", owner[3], *self.initiative)
+        self.assertEqual(self.drec("units", "balance", owner[3]).stdout, "7 EDM\n")
 
     def test_two_auditors_still_wait_for_an_operator(self):
         owner, second = self.account("developer"), self.account("auditor")

@@ -7,6 +7,7 @@ import tarfile
 from harness import processes
 from harness.attested_network import AttestedNetwork
 from harness.proxy import Proxy
+from harness.proxy import Proxy
 from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 from harness.settings import RELEASED, ROOT
 from harness.single_node import Network
@@ -88,7 +89,18 @@ class BeforeTheVoteTests(StoredNetwork):
         vote("accountAllowanceWattHours", 9000, "--approvals-from", "1", "--account-allowance-wh", "9000",
              "--sponsor-allowance-wh", "9000")
         device = self.rows("device", "import", devices, *self.owner)["registered"][0]["device"]
-        self.assertEqual([waiting_after(1, "--declared"), waiting_after(2), waiting_after(3)], [0, 4000, 8000])
+        self.refused("device", "close", device, "--idempotency-key", "a", *self.owner, says="still runs rules 10")
+
+        # A colleague waives the allowance between this command's look at it and its own waiver.
+        def colleague_first(_, path):
+            if path == "/v1/transactions" and not colleague:
+                colleague.append(waiting_after(2))
+
+        self.assertEqual(waiting_after(1, "--declared"), 0)
+        colleague, table = [], self.write("third.csv", "device,start,end,wh\nA,2025-06-03,2025-06-04,4000\n")
+        with Proxy(self.network.member, delays=colleague_first) as proxy:
+            self.drec("readings", "submit", table, *self.owner, environment={"DREC_MEMBER": proxy.url})
+        self.assertEqual((colleague, self.get(f"/v1/devices/{device}")["waitingWattHours"]), ([4000], 8000))
         vote("rules", 11, "--rules", "11")
         self.drec("issue", "--all", "--declared", *self.owner)
         self.assertEqual(self.get(f"/v1/devices/{device}")["waitingWattHours"], 4000)
