@@ -147,7 +147,7 @@ package struct FleetRoutes: Sendable {
             try await ScreenPage(visit: $0, scheduler: scheduler).change($0.values)
         }
         router.get(.attestations) { try await attestationsPage($0).list($0.values) }
-        router.post(.attestations) { try await attestationsPage($0).issueAll() }
+        router.post(.attestations) { try await attestationsPage($0).issueAll($0.values) }
         router.get(.attestation.route) { try await attestationsPage($0).page(of: $0.id) }
         router.post(.attestation.route) { try await attestationsPage($0).revoke($0.id, $0.values) }
     }

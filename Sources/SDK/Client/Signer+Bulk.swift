@@ -78,20 +78,6 @@ extension Signer {
         return results
     }
 
-    /// Submits independent actions, and stops after the request in which one fails.
-    package func submit(
-        all actions: [ProtoTransactionBody.OneOf_Action], channel: ProtoChannel
-    ) async throws {
-        var open = actions.map { Submission(action: $0) }[...]
-        while !open.isEmpty {
-            let next = Array(open.prefix(Signer.atOnce))
-            for result in try await submit(firstOf: next, channel: channel, isMinimal: true) {
-                _ = try result.get()
-                open.removeFirst()
-            }
-        }
-    }
-
     private func submit(
         _ one: Submission, _ channel: ProtoChannel, itemsOf list: String?,
         sending: (Data) throws -> Void

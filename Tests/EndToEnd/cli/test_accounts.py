@@ -178,7 +178,7 @@ class AccountTests(RunningNetwork):
             self.assertEqual(latest_entry(self), before + 1)
             number, takeover = account.stdout.split()[0], account.stderr.split("takeover key: ")[1].split(". Store")[0]
             profile = self.json("account", "profile", "show", number, *self.initiative)
-            self.assertEqual([field["value"] for field in profile["fields"]], [note])
+            self.assertEqual([field[1:] for field in profile["fields"]], [["note", note]])
             fresh = self.path(f"fresh {arrives}.key")
             taken = once(self, "account", "take-over", "--new-key", fresh, "--key", takeover, "--account", number)
             self.assertIn(f"fresh {arrives}-takeover.key", taken.stderr)

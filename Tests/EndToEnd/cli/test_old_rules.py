@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import shutil
 import tarfile
 
 from harness import processes
@@ -81,9 +82,9 @@ class BeforeTheVoteTests(StoredNetwork):
                 item["status"] == "inForce" and item["parameters"].get(name) == value
                 for item in self.get("/v1/parameters")["items"]))
 
-        def waiting_after(day, *options):
+        def waiting_after(day, *options, key=self.owner[1]):
             table = self.write("day.csv", f"device,start,end,wh\nA,2025-06-0{day},2025-06-0{day + 1},4000\n")
-            self.drec("readings", "submit", table, *options, *self.owner)
+            self.drec("readings", "submit", table, *options, "--key", key, *self.owner[2:])
             return self.get(f"/v1/devices/{device}").get("waitingWattHours", 0)
 
         vote("accountAllowanceWattHours", 9000, "--approvals-from", "1", "--account-allowance-wh", "9000",
@@ -94,7 +95,7 @@ class BeforeTheVoteTests(StoredNetwork):
         # A colleague waives the allowance between this command's look at it and its own waiver.
         def colleague_first(_, path):
             if path == "/v1/transactions" and not colleague:
-                colleague.append(waiting_after(2))
+                colleague.append(waiting_after(2, key=shutil.copy(self.owner[1], self.path("colleague.key"))))
 
         self.assertEqual(waiting_after(1, "--declared"), 0)
         colleague, table = [], self.write("third.csv", "device,start,end,wh\nA,2025-06-03,2025-06-04,4000\n")

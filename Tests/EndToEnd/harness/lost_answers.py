@@ -23,7 +23,9 @@ def interrupted(test, *arguments, nth=1, arrives=True):
         return (method, path) == ("POST", "/v1/transactions") and next(submissions) >= nth
 
     with Proxy(test.network.member, **{"keeps" if arrives else "loses": is_cut}) as proxy:
-        failed = test.drec(*arguments, code=FAILED, says=ADVICE, environment={"DREC_MEMBER": proxy.url})
+        failed = processes.run([DREC, *arguments], env={**test.network.environment(), "DREC_MEMBER": proxy.url})
+    test.assertEqual(failed.returncode, FAILED, failed.stderr)
+    test.assertIn(ADVICE, failed.stderr)
     return failed.stderr.split(ADVICE)[1].strip()
 
 

@@ -69,25 +69,16 @@ struct PowerPage: VisitorPage {
             if let problem = try await passwordProblem(values) {
                 return preview(request, values, problem: problem.localized)
             }
-            let receipt: FinalReceipt = try await carryOut("power", .admin, values) { plan in
-                let step: Plan.Step = plan.add(request.action)
-                guard let reason = values.filled("why"), try await isProposal(plan) else { return }
-                plan.add(Administration.comment(on: LogIndex(0), reason).action, referringTo: step)
-            }.firstReceipt()
+            let done: FinishedOperation<LogIndex?> = try await carryOut("power", .admin, values) {
+                try await signer.propose(request.action, reason: values.filled("why"), in: $0)
+            }
+            let receipt: FinalReceipt =
+                try await client.proposingReceipt(of: done) ?? done.firstReceipt()
             return redirect(to: .network, saying: .done(result(receipt, or: tr("It is recorded."))))
         } catch let problem as Power.Problem {
             return try await form(values, problems: [problem.field: problem.message.localized])
         } catch ClientFailure.refused(let reason) {
             return try await form(values, notice: .notice(HTML(reason.phrase), .bad))
-        }
-    }
-
-    /// The submission reports a refusal, and finds an equal proposal that is open.
-    private func isProposal(_ plan: Plan) async throws -> Bool {
-        do {
-            return try await plan.tried().first?.first(V1.ProposalChanged.self) != nil
-        } catch ClientFailure.refused {
-            return false
         }
     }
 

@@ -26,13 +26,14 @@ struct AttestationsPage: VisitorPage {
     }
 
     /// Issues all of the account's readings that have their attestations.
-    func issueAll() async throws -> PortalAnswer {
+    func issueAll(_ values: FormValues) async throws -> PortalAnswer {
         var tally = BulkTally()
-        try await signer.run(set: OperationRequest("attestation-issue")) { set in
+        let request: OperationRequest = operation("issue-all-attested", values, roles: .all)
+        let earlier: [FinalReceipt]? = try await signer.run(set: request) { set in
             let entries = try await client.evidenceToIssue(of: visitor.account).attested
             try await set.issue(entries, channel: .web) { tally.add($0, $1) }
         }
-        return try await list(FormValues(), notice: tally.issued)
+        return try await list(FormValues(), notice: earlier == nil ? tally.issued : .doneBefore)
     }
 
     func page(of id: String, problem: String? = nil, notice: HTML = .empty) async throws

@@ -61,18 +61,18 @@ struct ComparisonPage: VisitorPage {
                 try await jobs.start(job.id, visitor.key, choices, replaces: false)
                 return .redirect(.job(job.id))
             }
-            notice = try await once(values) {
+            let request: OperationRequest = operation(
+                "attest", key: "attest \(job.id) \(values["number"])", roles: .attesting)
+            _ = try await signer.run(request, channel: .web) { plan in
                 guard compared.differences.isEmpty else {
                     throw ClientFailure.refused(
                         Phrase("The readings differ, so nothing was signed."))
                 }
-                _ = try await signer.run(
-                    OperationRequest("attestation-attest", roles: .attesting), channel: .web
-                ) { reads.attest(in: $0) }
-                try? FileManager.default.removeItem(atPath: jobs.files.file(job.id))
-                try await store.end(job.id, .done, at: context.clock.seconds)
-                return .done(tr("You have attested these readings."))
+                reads.attest(in: plan)
             }
+            try? FileManager.default.removeItem(atPath: jobs.files.file(job.id))
+            try await store.end(job.id, .done, at: context.clock.seconds)
+            notice = .done(tr("You have attested these readings."))
         } catch ClientFailure.refused(let reason) {
             notice = .notice(HTML(reason.phrase), .bad)
         } catch let problem as ImportProblem {

@@ -50,9 +50,12 @@ struct WaitingComparisonPage: VisitorPage {
             let entries = try await WaitingEvidence(
                 for: visitor.account, owner: owner.account, client
             ).entries.filter { agreeing.contains($0.entry.rawValue) }
-            try await signer.run(set: OperationRequest("attestation-attest", roles: .attesting)) {
+            let key: String = "attest \(job.id) \(found.fingerprint) \(values["number"])"
+            let request: OperationRequest = operation("attest-all", key: key, roles: .attesting)
+            let earlier: [FinalReceipt]? = try await signer.run(set: request) {
                 try await $0.attest(entries, channel: .web) { tally.add($0.entry, $1) }
             }
+            guard earlier == nil else { return try await page(values, notice: .doneBefore) }
             let notice = tally.notice(
                 tr(
                     "You have attested {count} entry.",

@@ -55,7 +55,10 @@ package struct Orders: Sendable {
     private func dateEnd(of order: StandingOrder, delegate: AccountID) async throws {
         let place: Seal.Place = StandingOrder.place(order.publicKey)
         guard let key = try await context.keys.open(order.seed, at: place) else { return }
-        _ = try await context.signer(delegate, key)
-            .submit(.changeKeys(ProtoChangeKeys()), channel: .web)
+        _ = try await context.signer(delegate, key).run(
+            OperationRequest("end-order"), channel: .web
+        ) {
+            $0.add(.changeKeys(ProtoChangeKeys()))
+        }
     }
 }

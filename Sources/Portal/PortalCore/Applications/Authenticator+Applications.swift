@@ -218,7 +218,9 @@ extension Authenticator {
             $0.takeoverKey = Data(next.publicKey.bytes)
         }
         let signer = context.signer(account, takeover, key)
-        _ = try await signer.submit(.takeOver(action), channel: .web)
+        _ = try await signer.run(OperationRequest("take-over"), channel: .web) {
+            $0.add(.takeOver(action))
+        }
         try await store.keep(only: person.key)
         log("account recovered", credentials.login)
         // The user must get in even if this fails. Any later End access repeats it.

@@ -24,8 +24,7 @@ extension Authenticator {
             let key = try await context.keys.open(own, under: box)
         else { return }
         let entry: LogIndex? = try? await withTimeLimit(Self.announcingTime, else: "not final") {
-            try await context.signer(own.account, key)
-                .submit(.changeKeys(ProtoChangeKeys()), channel: .web).index
+            try await Self.signEmptyChange(by: context.signer(own.account, key), channel: .web)
         }
         guard let entry else { return }
         try await store.write(
@@ -40,11 +39,17 @@ extension Authenticator {
     package func requireCodes(by signer: Signer) async throws {
         try await store.requireCodes(true, of: signer.account)
         guard try await Rules(client.parametersInForce()).takesEmptyKeyChanges else { return }
-        let entry: LogIndex = try await signer.submit(
-            .changeKeys(ProtoChangeKeys()), channel: .ofCodeRule
-        ).index
+        let entry: LogIndex = try await Self.signEmptyChange(by: signer, channel: .ofCodeRule)
         try await store.write(
             "INSERT OR REPLACE INTO code_rule_entry VALUES (\(signer.account), \(entry.rawValue))")
+    }
+
+    private static func signEmptyChange(by signer: Signer, channel: ProtoChannel) async throws
+        -> LogIndex
+    {
+        try await signer.run(OperationRequest("date-change"), channel: channel) {
+            $0.add(.changeKeys(ProtoChangeKeys()))
+        }.firstReceipt().index
     }
 
     /// Repeats what the ledger dates after the backup: it locks changed logins, forgets orders

@@ -76,7 +76,7 @@ struct MarketPage: VisitorPage {
             return .redirect(.market)
         }
         let result = try await submit(values) {
-            _ = try await signer.run(OperationRequest("attestation-issue"), channel: .web) {
+            _ = try await carryOut("issue-attested", .all, values) {
                 try await VerifiedReads(LogIndex(entry), client).issue(in: $0)
             }
             return tr("The certificates are issued.")

@@ -148,12 +148,23 @@ extension AccountCommand {
                 let latest: V1.Transaction? = try await signer.client.all(
                     .transactions(account: signer.account, action: .takeOver)
                 ).first { $0.account == signer.account }
-                if let latest, latest.signers.map(\.publicKey) == signer.keys.map(\.publicKey) {
+                if let latest, try isOwn(latest, planned: action, by: signer) {
                     plan.result = .entry(latest.entry)
                 } else {
                     plan.add(.takeOver(action))
                 }
             }
+        }
+
+        /// Whether an earlier run of this same command has made a takeover.
+        private func isOwn(_ entry: V1.Transaction, planned: ProtoTakeOver, by signer: Signer)
+            throws -> Bool
+        {
+            guard entry.signers.map(\.publicKey) == signer.keys.map(\.publicKey),
+                case .takeOver(let recorded) = entry.action, let next = recorded.takeoverKey
+            else { return false }
+            guard nextTakeoverKey == nil else { return Data(next.bytes) == planned.takeoverKey }
+            return try NewTakeoverKey.file(of: next, beside: newKey) != nil
         }
 
         /// The takeover is final, so a failure here must not fail the command.

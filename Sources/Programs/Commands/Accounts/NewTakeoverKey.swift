@@ -13,7 +13,7 @@ enum NewTakeoverKey {
         use: (Data) async throws -> Value, recorded: ((Value) async throws -> PublicKey?)? = nil
     ) async throws -> Value {
         if let named { return try await use(named) }
-        let (earlier, path): ([String], String) = try paths(beside: accountKey)
+        let path: String = try paths(beside: accountKey).free
         let key: SigningKey = try KeyFile.loadOrCreate(path, option: option)
         let value: Value
         do {
@@ -32,10 +32,15 @@ enum NewTakeoverKey {
             return value
         }
         try? FileManager.default.removeItem(atPath: path)
-        for path in earlier where (try? KeyFile.load(path, option: option))?.publicKey == inForce {
-            advise(path)
-        }
+        if let earlier = try file(of: inForce, beside: accountKey) { advise(earlier) }
         return value
+    }
+
+    /// The file in which an earlier run has saved a takeover key.
+    static func file(of key: PublicKey, beside accountKey: String) throws -> String? {
+        try paths(beside: accountKey).taken.first {
+            (try? KeyFile.load($0, option: ""))?.publicKey == key
+        }
     }
 
     private static func advise(_ path: String) {

@@ -121,13 +121,6 @@ struct SigningOptions: ParsableArguments {
             path: try AccountKeys.path(of: key, keys[0].publicKey))
     }
 
-    /// Signs and submits one action, and waits until it is final.
-    func submit(
-        _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [any AccountKey] = []
-    ) async throws -> FinalReceipt {
-        try await signer(and: extraKeys).submit(action)
-    }
-
     /// Runs work on a device's details, and stops at a doubt that the user has not accepted.
     func withSigner<Value>(acceptsDoubts: Bool, _ work: (Signer) async throws -> Value)
         async throws -> Value
@@ -151,16 +144,6 @@ struct SigningOptions: ParsableArguments {
         } catch let doubt as Unconfirmed {
             throw ValidationError("\(doubt) Give --yes to do it.")
         }
-    }
-
-    /// Signs and submits one action, and reports the result.
-    func submit(
-        _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [any AccountKey] = [],
-        saying sentence: String
-    ) async throws {
-        let receipt: FinalReceipt = try await submit(action, extraKeys: extraKeys)
-        report(receipt, sentence)
-        if receipt.proposal != nil { await showBallot(receipt.index) }
     }
 
     /// Prints the final transaction as JSON, or else the sentence.

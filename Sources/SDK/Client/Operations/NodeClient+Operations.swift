@@ -65,12 +65,15 @@ extension NodeClient {
         } catch ClientFailure.refused(let reason) where reason.number != nil {
             return .refused(reason, isShared: false)
         }
-        let rest: V1.LaterSteps = try Resource(MemberResource.transactions.path).decode(
-            answer.bytes)
-        let later: [Answer] = (rest.laterSteps ?? []).map {
-            Answer(status: 200, bytes: $0.canonicalBytes)
-        }
-        return .final(try ([answer] + later).map { try FinalReceipt($0) })
+        guard
+            case .object(var first)? = try? CanonicalJSON(
+                parsing: answer.bytes, limit: Self.answerLimit),
+            case .array(let later)? = first.removeValue(forKey: "laterSteps")
+        else { return .final([try FinalReceipt(answer)]) }
+        // Each step's receipt is then the same as a repetition gets for its entry.
+        let steps: [CanonicalJSON] = [.object(first)] + later
+        return .final(
+            try steps.map { try FinalReceipt(Answer(status: 200, bytes: $0.canonicalBytes)) })
     }
 
     /// The events of each step, if the ledger would accept them all now.

@@ -129,3 +129,42 @@ extension FailureReason {
 extension V1.OperationState {
     var hasOperations: Bool { Rules(number: rules).hasOperations }
 }
+
+extension Signer {
+    /// Submits the items of a ``SetOperation`` as independent transactions, in their order.
+    ///
+    /// - Parameter isMinimal: whether the receipts need no events.
+    /// - Throws: any failure that is no refusal, after reporting the others of its request.
+    func submit<Subject>(
+        each items: [(subject: Subject, submission: Submission)], channel: ProtoChannel,
+        isMinimal: Bool = true, report: (Subject, BulkResult) -> Void
+    ) async throws {
+        var (open, width) = (items[...], Signer.atOnce)
+        while !open.isEmpty {
+            let next = open.prefix(width).map(\.submission)
+            let results: [Result<FinalReceipt, any Error>]
+            do {
+                results = try await submit(firstOf: next, channel: channel, isMinimal: isMinimal)
+            } catch  where next.count > 1 && Signer.refusal(error) != nil {
+                // The checks before signing do not say which one they mean.
+                width = next.count / 2
+                continue
+            }
+            width = min(Signer.atOnce, 2 * width)
+            var failure: (any Error)?
+            for result in results {
+                let subject = open.removeFirst().subject
+                do {
+                    report(subject, .done(try result.get()))
+                } catch {
+                    guard let reason = Signer.refusal(error) else {
+                        failure = failure ?? error
+                        continue
+                    }
+                    report(subject, .refused(reason))
+                }
+            }
+            if let failure { throw failure }
+        }
+    }
+}

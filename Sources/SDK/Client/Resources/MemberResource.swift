@@ -34,11 +34,6 @@ extension V1 {
         let events: Events?
     }
 
-    /// The rest of the response to a group.
-    struct LaterSteps: Response {
-        let laterSteps: [CanonicalJSON]?
-    }
-
     /// The response to a dry run of steps.
     struct TriedSteps: Response {
         struct Step: Response {
