@@ -192,8 +192,8 @@ class AccountTests(RunningNetwork):
         self.assertEqual(json.loads(finished(self, grant).stdout)["entry"], entry)
         self.assertEqual(self.json("show", account)["delegates"], [])
         saved = self.path(f"profile {account}.json")
-        root = once(self, "account", "profile", "commit", "a=b", "--save", saved, *owner, arrives=False).stdout.split()[4]
-        self.drec("account", "profile", "upload", saved, says=root)
+        told = once(self, "account", "profile", "commit", "a=b", "--save", saved, *owner, arrives=False).stdout
+        self.drec("account", "profile", "upload", saved, says=told.split()[4])
         rotation = ("account", "keys", "add", self.path(f"new {account}.key"), "--roles", "all", "--remove", owner[1])
         self.assertIn("1 added, 1 removed", once(self, *rotation, *owner).stdout)
 

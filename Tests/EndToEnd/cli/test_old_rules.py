@@ -8,7 +8,6 @@ import tarfile
 from harness import processes
 from harness.attested_network import AttestedNetwork
 from harness.proxy import Proxy
-from harness.proxy import Proxy
 from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
 from harness.settings import RELEASED, ROOT
 from harness.single_node import Network

@@ -1,5 +1,7 @@
 """What members see before they vote, and the guard against a change that would stop the network."""
 
+import json
+
 import pytest
 from harness.consortium import Consortium, manual, number_in
 from harness.page_text import words
@@ -48,6 +50,14 @@ def test_a_member_fails_while_a_removal_waits():
 
     network.approve(number_in(east.sign(f"pending cancel {change}")), "first", "south")
     south.observer.await_troubles("authorityAway")
+
+    change = "parameters set --day-factor-ppm 1600000 --effective 2099-01-01 --idempotency-key a --reason "
+    proposed = first.sign(change + "Sunny --json").stdout
+    assert first.sign(change + "Sunny --json").stdout == proposed
+    assert "another request" in first.sign(change + "Cloudy", 1).stderr
+    same = south.sign(change + "Agreed")
+    assert number_in(same) == json.loads(proposed)["entry"] and "Why: Sunny" in same.stderr
+    assert south.sign(change + "Agreed").stdout == same.stdout
 
 
 def test_a_suspension_names_its_author_and_a_removed_member_gets_no_document():
