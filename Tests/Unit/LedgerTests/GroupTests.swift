@@ -14,7 +14,7 @@ struct GroupTests {
     private var ledger: LedgerHarness
     private let page = Party.developer.step(Sample.commit(.page))
     private let beyondStock = Party.developer.step(
-        Sample.trade([Sample.range(10_001, 10_001)], to: 5))
+        Sample.trade([Sample.range(20_000, 20_000)], to: 5))
 
     init() throws {
         ledger = try .withParties(rules: 11)
