@@ -53,9 +53,9 @@ class Rooftops(AttestedNetwork):
 
 
 class MonthTests(Rooftops):
-    """One rooftop more than an attestation takes, each a facility of its own."""
+    """More rooftops than an attestation or a round takes, each a facility of its own."""
 
-    count, route = 257, "/v1/transactions"
+    count, route = 300, "/v1/transactions"
 
     @pytest.mark.slow
     def test_a_month_takes_each_party_few_commands(self):

@@ -68,6 +68,8 @@ private struct Outcome {
             guard let event = ProtoEvent(content, meeting: parts) else { return nil }
             events.append(event)
         }
+        // The first step of an operation's later round names the round before.
+        _ = reader.number(5)
         guard reader.isComplete else { return nil }
         self.events = events
     }
