@@ -40,60 +40,59 @@ struct SetRound<Item> {
         while let reason = try await Self.refusal(of: lists.map(step), signer, field) {
             refusals += 1
             let position: Int? = lists.count == 1 ? 0 : reason.index(in: "steps")
-            guard let position, lists.indices.contains(position) else {
-                // The checks before signing do not say which step they mean.
-                guard !hasTriedSingly else { throw ClientFailure.refused(reason) }
-                hasTriedSingly = true
-                try await trySingly(lists.indices, step, refused)
-                continue
-            }
-            if reason.code == .groupInvalid, position > 0 {
-                postponed = lists[position...] + postponed
-                lists.removeSubrange(position...)
-                continue
-            }
-            let item: Int? = field.map(reason.index(in:)) ?? 0
-            guard let item, lists[position].indices.contains(item) else {
+            if let position, position > 0, reason.code == .groupInvalid {
+                postponed = lists.dropFirst(position) + postponed
+                lists = Array(lists.prefix(position))
+            } else if let position, lists.indices.contains(position) {
+                try await remove(at: position, for: reason, step, refused)
+            } else if field != nil || hasTriedSingly {
                 throw ClientFailure.refused(reason)
             }
-            refused([lists[position].remove(at: item)], reason.withoutStep)
-            // The ledger names only the first refusal, so going on like this would be quadratic.
-            if refusals.isMultiple(of: Signer.resends), field != nil || !hasTriedSingly {
+            // The ledger names only the first refused step, and the checks before signing none.
+            if field == nil, !hasTriedSingly, position == nil || refusals == Signer.resends {
                 hasTriedSingly = true
-                let end: Int = field == nil ? lists.count : position + 1
-                try await trySingly(position..<end, step, refused)
+                try await trySingly(step, refused)
             }
-            lists.removeAll(where: \.isEmpty)
         }
         return refusals > 0
     }
 
-    private mutating func trySingly(
-        _ positions: Range<Int>, _ step: ([Item]) -> Signer.Submission,
+    /// Takes out a refused step, or all refused items of its list.
+    private mutating func remove(
+        at position: Int, for first: FailureReason, _ step: ([Item]) -> Signer.Submission,
         _ refused: ([Item], FailureReason) -> Void
     ) async throws {
-        let singles: [Signer.Submission] = lists[positions].joined().map { step([$0]) }
+        guard let field else { return refused(lists.remove(at: position), first.withoutStep) }
+        var accepted: [Item] = []
+        var rest: [Item] = lists[position]
+        var next: FailureReason? = first
+        while let reason = next?.withoutStep {
+            guard let index = reason.index(in: field), rest.indices.contains(index) else {
+                throw ClientFailure.refused(reason)
+            }
+            refused([rest[index]], reason)
+            accepted += rest[..<index]
+            rest.removeSubrange(...index)
+            next = rest.isEmpty ? nil : try await Self.refusal(of: [step(rest)], signer, field)
+        }
+        lists[position] = accepted + rest
+        lists.removeAll(where: \.isEmpty)
+    }
+
+    private mutating func trySingly(
+        _ step: ([Item]) -> Signer.Submission, _ refused: ([Item], FailureReason) -> Void
+    ) async throws {
+        let steps: [Signer.Submission] = lists.map(step)
         let found: Reasons = .init()
-        try await forEachAtOnce(singles.indices) { [signer, field] index in
-            let reason: FailureReason? = try await SetRound<Never>.refusal(
-                of: [singles[index]], signer, field)
+        try await forEachAtOnce(steps.indices) { [signer] index in
+            let reason = try await SetRound<Never>.refusal(of: [steps[index]], signer, nil)
             found.byIndex.withLock { $0[index] = reason }
         }
         let reasons: [Int: FailureReason] = found.byIndex.withLock { $0 }
-        var index: Int = 0
-        for position in positions {
-            var accepted: [Item] = []
-            for item in lists[position] {
-                if let reason = reasons[index] {
-                    refused([item], reason)
-                } else {
-                    accepted.append(item)
-                }
-                index += 1
-            }
-            lists[position] = accepted
+        for (index, list) in lists.enumerated() {
+            if let reason = reasons[index] { refused(list, reason) }
         }
-        lists.removeAll(where: \.isEmpty)
+        lists = lists.indices.filter { reasons[$0] == nil }.map { lists[$0] }
     }
 
     /// A doubt about a list is its caller's to settle, so lists skip the checks before signing.
