@@ -92,7 +92,7 @@ class PromiseTests(PortalNetwork):
         ask = ["reservation", "ask", "--country", "USA", "--year", str(YEAR)]
         self.drec(*ask, *owner, code=1, says=("no such devices", "3 of your own"))
         self.drec(*ask, *self.buyer, says="of 3 devices")
-        self.drec("reservation", "accept", self.ask([attested]), *owner, code=1, says="or an attested pool")
+        self.drec("reservation", "accept", self.ask([attested]), *owner, code=1, says=(attested, "refusal 707"))
         rest = json.loads(self.network.get(f"/v1/selection?country=USA&after={devices[2][1:]}")[1])
         self.assertEqual((rest["devices"], rest["ownerAccounts"], rest["next"]), (attested, [owner[-1]], None))
         buyer, wish = self.member("ali", self.buyer), {"country": "USA", "amount": "0", **PERIOD}

@@ -168,9 +168,7 @@ struct DevicePage: VisitorPage {
                     [model.device], values)
                 return .page(question.page(sendingTo: .device(id)))
             }
-            try await edit {
-                try await DeviceEditor.close([id], in: $0, client, from: { _ in end })
-            }
+            try await edit { $0.add(.closeDevice(DeviceEditor.closing(of: id, from: end))) }
         }
         return nil
     }

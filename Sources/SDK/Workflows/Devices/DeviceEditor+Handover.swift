@@ -13,10 +13,8 @@ extension DeviceEditor {
     package static func sale(of id: DeviceID, to buyer: AccountID, from start: Timestamp?)
         -> ProtoCloseDevice
     {
-        var action: ProtoCloseDevice = .init()
-        action.device = id.rawValue
+        var action: ProtoCloseDevice = closing(of: id, from: start)
         action.buyer = buyer.rawValue
-        action.effective = start?.rawValue ?? 0
         return action
     }
 

@@ -49,6 +49,10 @@ package enum DeviceEditor {
         .with { ($0.device, $0.meterHash) = (id.rawValue, Data(serialHash.bytes)) }
     }
 
+    package static func closing(of id: DeviceID, from end: Timestamp?) -> ProtoCloseDevice {
+        .with { ($0.device, $0.effective) = (id.rawValue, end?.rawValue ?? 0) }
+    }
+
     /// Adds a step for each device that is still open.
     ///
     /// - Parameters:
@@ -67,9 +71,7 @@ package enum DeviceEditor {
             let devices: [DeviceID: V1.Device] = try await client.devices(batch)
             var candidates: [Plan.Candidate] = []
             for device in batch.compactMap({ devices[$0] }) where device.status == .active {
-                var action: ProtoCloseDevice = .init()
-                action.device = device.id.rawValue
-                action.effective = try await end(device)?.rawValue ?? 0
+                let action: ProtoCloseDevice = closing(of: device.id, from: try await end(device))
                 candidates.append(.init(.closeDevice(action), by: owner(device)))
             }
             try await plan.add(asManyAsFit: candidates)

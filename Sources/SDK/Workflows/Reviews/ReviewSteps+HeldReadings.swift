@@ -109,8 +109,12 @@ extension ReviewSteps {
         }
         let issues: [V1.EnergyPlaced] = receipts.flatMap { $0.events.all(V1.EnergyPlaced.self) }
         guard !issues.isEmpty else { return [] }
-        return issues.contains { $0.waitingRows != nil }
-            ? [Phrase("The readings are issued as far as an approval covers their devices.")]
-            : [Phrase("The certificates are issued.")]
+        guard issues.allSatisfy({ $0.waitingRows == nil }) else {
+            return [Phrase("The readings are issued as far as an approval covers their devices.")]
+        }
+        let several = Phrase(
+            "The certificates of {count} entry are issued.",
+            plural: "The certificates of {count} entries are issued.", count: issues.count)
+        return [issues.count > 1 ? several : Phrase("The certificates are issued.")]
     }
 }
