@@ -189,8 +189,8 @@ def compare(page, proof):
                     and len(page.scripts) == 1 and page.scripts[0] in one["scripts"]), None)
     need(wording, "its scripts or its language are not those of a known statement")
     formats, lines = Formats(page.language), RULES["lines"] | wording["lines"]
-    need(page.stated_checksum is not None
-         or parse(proof.genesis).get("parameters", {}).get("rules", 0) < RULES["checksumsFromRules"],
+    need(page.stated_checksum is not None or proof.version < RULES["checksumsFromFormat"]
+         and parse(proof.genesis).get("parameters", {}).get("rules", 0) < RULES["checksumsFromRules"],
          "its checksum was removed")
     values = values_of(page, proof, formats)
     patterns = {kind: [filled(one, values) for one in lines[kind]] for kind in lines} | {"row": [".*"], "csv": [".*"]}

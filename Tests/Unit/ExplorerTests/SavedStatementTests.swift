@@ -37,6 +37,14 @@ struct SavedStatementTests {
         #expect(try holds(Array(page.replacing("Kisumu Solar", with: "2400 kWh Ltd").utf8)))
     }
 
+    @Test("A page without a checksum cannot have a proof that no such release wrote")
+    func newerProof() throws {
+        for (format, isPossible) in [(10, true), (11, false)] {
+            let script = "<script type=\"application/vnd.drec.proof.v\(format)+json\"></script>"
+            #expect(try holds(Array((page + script).utf8)) == isPossible)
+        }
+    }
+
     @Test("No amount in the page can be raised")
     func amounts() throws {
         let shown = page.replacing(/<desc.*<\/desc>/, with: "")

@@ -50,11 +50,11 @@ async function wordingOf(page) {
   return { wording, script };
 }
 
-/** @type {(page: PageText, genesisBytes: Uint8Array) => void} */
-function requireChecksum(page, genesisBytes) {
+/** @type {(page: PageText, run: object) => void} */
+function requireChecksum(page, { genesisBytes, file }) {
   const parameters = parseJSON(genesisBytes, GENESIS_LIMIT).get("parameters");
-  const isNeeded = parameters instanceof Map
-    && parameters.get("rules") >= STATEMENT_RULES.checksumsFromRules;
+  const isNeeded = file.version >= STATEMENT_RULES.checksumsFromFormat
+    || (parameters instanceof Map && parameters.get("rules") >= STATEMENT_RULES.checksumsFromRules);
   need(!isNeeded || page.statedChecksum !== undefined, "its checksum was removed");
 }
 
@@ -98,14 +98,14 @@ async function comparePage(wording, proved) {
  * @returns {Promise<{difference?: string, warning?: string}>}
  */
 export async function pageFindings(run, statement, statementIn) {
-  const { bytes, replay, genesis, genesisBytes } = run;
+  const { bytes, replay, genesis } = run;
   try {
     const page = new PageText(textOf(bytes));
     const redemption = statement.redemptions.find(({ entry }) =>
       statement.subject.kind === "redemption" && statement.subject.id === `#${entry}`);
     need(redemption, "its proof is not that of a redemption");
     const { wording, script } = await wordingOf(page);
-    requireChecksum(page, genesisBytes);
+    requireChecksum(page, run);
     await comparePage(wording, {
       statement, redemption, readings: replay.sources, network: genesis.name, page, script,
       genesis: hex(genesis.network), name: await provedName(page, redemption.account, statementIn),

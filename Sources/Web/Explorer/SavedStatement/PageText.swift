@@ -49,6 +49,7 @@ struct PageText {
     private(set) var statedChecksum: String?
     /// The proof of the redeemer's account, in base64.
     private(set) var accountProof: String?
+    private(set) var proofFormat: Int = 0
     private var open: [Element] = []
     private var cells: [String] = [""]
     private let inline: TextPattern
@@ -90,6 +91,7 @@ struct PageText {
             scripts.append(Digest.sha256(Array(script.utf8)).hex)
         }
         if groups[1] == " type=\"text/plain\"" { accountProof = groups[2] }
+        if let format = groups[1].flatMap({ Int($0.filter(\.isNumber)) }) { proofFormat = format }
         guard let name = groups[4] else { return }
         guard groups[3] == "" else { return try end(name) }
         try start(name, attributes: groups[5] ?? "")

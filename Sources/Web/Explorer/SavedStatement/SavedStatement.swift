@@ -74,9 +74,11 @@ package struct SavedStatement {
             throw PageDifference("its scripts or its language are not those of a known statement")
         }
         let founding: CanonicalJSON = try .init(parsing: genesis, limit: FoundingDocument.byteLimit)
-        if case .integer(let first)? = founding.object?["parameters"]?.object?["rules"],
-            first >= rules.checksumsFromRules, page.statedChecksum == nil
-        {
+        var needsChecksum: Bool = page.proofFormat >= rules.checksumsFromFormat
+        if case .integer(let first)? = founding.object?["parameters"]?.object?["rules"] {
+            needsChecksum = needsChecksum || first >= rules.checksumsFromRules
+        }
+        if needsChecksum, page.statedChecksum == nil {
             throw PageDifference("its checksum was removed")
         }
         let name: String? = try page.accountProof.map { text in

@@ -46,6 +46,8 @@ struct StatementRules: Decodable, Sendable {
     let release10Script: String
     /// No release without checksums can run a network that was founded under these rules.
     let checksumsFromRules: Int64
+    /// Nor can it write a proof of this format.
+    let checksumsFromFormat: Int
     let markets: [Set<String>]
     let lines: [String: [String]]
     let wordings: [Wording]
