@@ -145,7 +145,8 @@ struct GoldenRecordTests {
             .aboveYearLimit, .correctionInvalid, .underSerial, .claimInvalid, .claimReplaced,
             .redemptionBound, .meterSignatureMissing, .reviewerLimitReached, .approvalMissing,
             .recallInvalid, .replacementsOwed, .inspectionInvalid, .suspendedRecently,
-            .quorumAtRisk, .partyToDispute,
+            .quorumAtRisk, .partyToDispute, .groupInvalid, .roundInvalid, .roundUsed,
+            .conditionOutdated,
         ]
         let reservations = RefusalCode.allCases.filter { (624...636).contains($0.rawValue) }
         let first = RefusalCode.allCases.filter {
@@ -168,6 +169,7 @@ struct GoldenRecordTests {
                 == "b0e7df2ad72c476142b4634d1eb69546435f0a6715bd8e85d031ee9c49137a65")
         #expect(
             latest.map { "\($0.rawValue) \($0.name)" }.sorted() == [
+                "122 groupInvalid", "123 roundInvalid", "124 roundUsed", "125 conditionOutdated",
                 "317 saleInvalid", "420 claimedElsewhere", "421 aboveYearLimit",
                 "422 correctionInvalid", "423 meterSignatureMissing", "512 submissionUnknown",
                 "513 rowsInvalid",
