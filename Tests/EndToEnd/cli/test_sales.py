@@ -182,7 +182,7 @@ class SaleTests(SalesNetwork):
         self.refused("reservation", "accept", reservation, *seller, says=f"belongs to sale {sale}")
         ask = ("reservation", "ask", "--devices", f"{first},{second}", "--from", period[1], "--through", period[3])
         plain = str(self.json(*ask, *self.buyer)["entry"])
-        self.refused("reservation", "accept", plain, *seller, says=(f"suspended: {first}", f"commit {second}"))
+        self.refused("reservation", "accept", plain, *seller, says=(f"suspended. {first}", f"commit {second}"))
         self.drec("sale", "accept", sale, *seller)
         asked = self.ask(f"/v1/reservations/{reservation}/devices")["items"]
         self.assertEqual([one["device"] for one in asked if one["given"]], [second])
