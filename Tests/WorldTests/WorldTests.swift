@@ -20,6 +20,10 @@ struct WorldTests {
         return first...last
     }
 
+    static func seeds(or usual: [UInt64]) throws -> [UInt64] {
+        chosenSeeds == nil ? usual : Array(try seeds())
+    }
+
     @Test("Random stories keep every invariant")
     func stories() async throws {
         let seeds = try Self.seeds()

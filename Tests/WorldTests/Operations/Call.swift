@@ -19,12 +19,16 @@ struct Call: Hashable, CustomStringConvertible {
     let words: [String]
     var key = OperationRequest.randomKey()
 
-    /// - Parameter names: the values of `$name`.
     init(_ line: String, _ names: [String: String]) {
-        let filled = line.replacing(/\$(\w+)/) { names[String($0.1)] ?? String($0.0) }
-        let parts = filled.split(separator: " ").map(String.init)
+        let parts = Self.words(of: line, names)
         account = parts[0]
         words = Array(parts.dropFirst())
+    }
+
+    /// - Parameter names: the values of `$name`.
+    static func words(of line: String, _ names: [String: String]) -> [String] {
+        let filled = line.replacing(/\$(\w+)/) { names[String($0.1)] ?? String($0.0) }
+        return filled.split(separator: " ").map(String.init)
     }
 
     var procedure: Procedure? { Procedure(rawValue: words[0]) }
@@ -57,9 +61,10 @@ struct Call: Hashable, CustomStringConvertible {
         let fields = Dictionary(uniqueKeysWithValues: pairs.map { ($0[0], $0[1]) })
         let request = OperationRequest(
             procedure.rawValue, key: key, input: Array(description.utf8), roles: procedure.roles)
+        let files = fields["file"].map { [DocumentFile(name: $0, bytes: Array("%PDF-1.4".utf8))] }
         do {
             let outcome = try await business.perform(
-                procedure, { fields[$0.rawValue] }, as: request)
+                procedure, { fields[$0.rawValue] }, files: files ?? [], as: request)
             return .done(number: "\(outcome.number.rawValue)")
         } catch let failure as ClientFailure where !failure.isRefusal {
             return .unknown("\(failure)")

@@ -10,7 +10,7 @@ import Testing
 struct OperationTests {
     /// Pairs that go wrong without groups, rounds and conditions, by the starts of their lines.
     private static let knownRaces = [
-        ("A2 sale-invoice sale=$delivering", "A2 sale-invoice sale=$delivering"),
+        ("A2 sale-receipt sale=$invoiced", "A2 sale-receipt sale=$invoiced"),
         ("A2 sale-receipt sale=$invoiced", "A2 sale-credit"),
         ("A2 sale-accept sale=$future", "A4 sale-cancel sale=$future"),
         ("A2 page-publish", "A2 page-publish"),
@@ -21,7 +21,8 @@ struct OperationTests {
         let samples = race.scene.subjects.flatMap { subject in subject.map { ($0, subject) } }
         let covered = samples.compactMap { Call($0.0, [:]).procedure }
         #expect(Set(Procedure.allCases).subtracting(covered) == [])
-        for seed in try WorldTests.seeds(usually: UInt64(samples.count)) {
+        let usual = TestTier.sample(1...UInt64(samples.count), quickStep: 4)
+        for seed in try WorldTests.seeds(or: usual) {
             var dice = SmallRandom(seed: seed)
             let (sample, subject) = samples[Int(seed % UInt64(samples.count))]
             let rival = subject[Int(dice.below(UInt64(subject.count)))]

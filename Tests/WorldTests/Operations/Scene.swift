@@ -12,14 +12,6 @@ final class Scene {
     private let folder: String
     private var time = SharedNetwork.firstDay.noon
 
-    /// The lists that show what was done, with those of their fields that no order changes.
-    private static let lists = [
-        "/v1/transactions": ["account", "action.name"],
-        "/v1/recalls": ["producer", "status", "kilowattHours", "owedKilowattHours"],
-        "/v1/reservations": ["buyer", "status", "askedDevices", "givenDevices"],
-        "/v1/devices": ["id", "status", "project"],
-        "/v1/pages": ["author", "devices"],
-    ]
     private static let sellers = ["A2", "A5"]
 
     init() async throws {
@@ -70,6 +62,8 @@ final class Scene {
         let folder: String
         let clock: MovableClock
         let port: Int
+        /// Lines of `observed.txt`.
+        fileprivate let routes: [[String]]
 
         func run(_ call: Call, port other: Int? = nil) async throws -> Call.Answer {
             try await call.run(in: folder, clock, port: other ?? port)
@@ -82,7 +76,8 @@ final class Scene {
         /// The ledger and the books, without entries' numbers and times.
         func observe() async throws -> [String] {
             var lines: [String] = []
-            for (path, fields) in Scene.lists {
+            for route in routes {
+                let (path, fields) = (route[0], Array(route.dropFirst()))
                 lines += try await items(path).map { "\(path) \(Self.pick(fields, of: $0))" }
             }
             var stock: [String: Int] = [:]
@@ -101,11 +96,10 @@ final class Scene {
                 "sale", "list", "--json", "--key", "\(folder)/\(seller).key", "--account", seller,
                 "--public", node, "--member", node,
             ])
-            let json = try JSONSerialization.jsonObject(with: Data(text.utf8))
-            let found = (json as? [String: Any])?["items"] ?? json
-            return try #require(found as? [[String: Any]], "\(text)").map {
-                Self.pick(
-                    ["seller", "buyer", "stage", "kilowattHours", "total", "balance"], of: $0)
+            let fields = ["seller", "buyer", "stage", "kilowattHours", "total", "balance"]
+            return try text.split(separator: "\n").map { line in
+                let json = try JSONSerialization.jsonObject(with: Data(line.utf8))
+                return Self.pick(fields, of: try #require(json as? [String: Any]))
             }
         }
 
@@ -113,7 +107,10 @@ final class Scene {
             -> [[String: Any]]
         {
             let page = try await Reply(.GET, "\(path)?limit=200\(cursor)", port: port).json()
-            let items = try #require(page["items"] as? [[String: Any]], "\(path): \(page)")
+            guard let items = page["items"] as? [[String: Any]] else {
+                // A project page is one record, and may have been withdrawn.
+                return path.hasPrefix("/v1/pages/") && page["code"] != nil ? [] : [page]
+            }
             guard let next = page["next"] as? String else { return items }
             return try await items + self.items(path, after: "&cursor=\(next)")
         }
@@ -134,8 +131,11 @@ final class Scene {
         try FileManager.default.copyItem(atPath: folder, toPath: copy)
         defer { try? FileManager.default.removeItem(atPath: copy) }
         let clock = MovableClock(at: time)
+        let routes = try Self.paragraphs(of: "observed.txt").joined().map {
+            Call.words(of: $0, names)
+        }
         return try await InProcessMember.run(in: copy, clock: clock.wall) {
-            try await body(Copy(folder: copy, clock: clock, port: $0.port))
+            try await body(Copy(folder: copy, clock: clock, port: $0.port, routes: routes))
         }
     }
 }
