@@ -24,8 +24,7 @@ class PortalCluster:
                                trial_because="readings with fixed dates")
         processes.at_end(self.network.close)
         if rules:
-            genesis = pathlib.Path(self.network.directory, "genesis.json")
-            genesis.write_text(re.sub(r'("rules": ?)\d+', rf"\g<1>{rules}", genesis.read_text()))
+            self.start_under(rules)
         self.node = self.network.nodes[-1 if portal_on_observer else 0]
         self.port = processes.free_port()
         self.node.write(portal={"port": self.port})
@@ -45,6 +44,16 @@ class PortalCluster:
         )
         self.token = self.person.token()
         self.day = datetime.date(2024, 1, 1)
+
+    def start_under(self, rules):
+        """Gives a network of one authority a genesis file with older rules."""
+        genesis = pathlib.Path(self.network.directory, "genesis.json")
+        genesis.write_text(re.sub(r'"rules":\d+', f'"rules":{rules}', genesis.read_text()))
+        fresh = pathlib.Path(self.folder, "fresh")
+        self.network.drec("node", "init", str(fresh), "--genesis", str(genesis),
+                          "--vote-key", f"{self.network.directory}/keys/node-0/vote.key")
+        for database in fresh.glob("*.sqlite*"):
+            database.replace(pathlib.Path(self.network.authorities[0].directory, database.name))
 
     def trust_observer(self):
         """Makes the first authority and the portal's observer one member."""

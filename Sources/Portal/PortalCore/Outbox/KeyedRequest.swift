@@ -30,6 +30,9 @@ struct KeyedRequest: OperationStore {
                     entries: result.entries.map { LogIndex($0) },
                     number: result.number.map { LogIndex($0) })
             }
+            if row.isStored, let late = try await outbox.awaitedTransaction(of: row.name) {
+                throw ClientFailure.unsettled(transaction: late.hex)
+            }
             var request: OperationRequest = request
             request.isResumed = row.isStored
             request.singleSteps = progress
@@ -51,7 +54,7 @@ struct KeyedRequest: OperationStore {
                 return done
             } catch let failure as ClientFailure where !failure.isRefusal {
                 if case .unsettled(let transaction, _) = failure, row.isStored {
-                    try await store.note(late: transaction, of: row)
+                    try await outbox.note(late: transaction, of: row)
                 }
                 throw interrupted(row, by: failure, mustGoOn: wasPromised || isPartlyDone)
             } catch let error where !(error is CancellationError || error is OperationJournal.Stale)

@@ -84,16 +84,25 @@ extension Outbox {
         return number.map { .finished(LogIndex($0)) }
     }
 
-    /// While the network is stalled, further attempts would only fill its pools.
-    private func isAwaitingBlock(_ id: String) async throws -> Bool {
-        let name: Data = .init([UInt8](hex: String(id.prefix { $0 != "-" })) ?? [])
-        let latest: [Digest] = try await store.read(
-            "SELECT id FROM late_transaction WHERE name = \(name) ORDER BY rowid DESC LIMIT 1"
-        ) { Digest(bytes: $0.bytes("id")) }
-        guard let transaction = latest.first,
-            case .pending(let pending) = try await client.find(.transaction(transaction))
-        else { return false }
-        return pending.problem == nil
+    func note(late transaction: String, of row: RequestRow) async throws {
+        let logSize: UInt64 = try await client.get(.status).logSize
+        try await store.write(
+            """
+            INSERT OR IGNORE INTO late_transaction VALUES (\(Data([UInt8](hex: transaction) ?? [])),
+                \(Data(row.name)), \(row.roles.rawValue), \(logSize))
+            """)
+    }
+
+    /// A request's latest attempt, if it is pending and the network has recorded nothing since.
+    /// Further attempts would then only fill the pools.
+    func awaitedTransaction(of name: [UInt8]) async throws -> Digest? {
+        let latest: [(id: Digest, logSize: UInt64)] = try await store.read(
+            "SELECT * FROM late_transaction WHERE name = \(Data(name)) ORDER BY rowid DESC LIMIT 1"
+        ) { row in Digest(bytes: row.bytes("id")).map { ($0, row.unsigned("log_size")) } }
+        guard let (id, logSize) = latest.first, try await client.get(.status).logSize == logSize,
+            case .pending(let pending) = try await client.find(.transaction(id))
+        else { return nil }
+        return pending.problem == nil ? id : nil
     }
 
     /// For a restore into a folder that has been in use.
@@ -105,7 +114,8 @@ extension Outbox {
     ///
     /// - Throws: its refusal, or a failure after which it is still unfinished.
     package func resume(_ id: String) async throws {
-        guard try await !isAwaitingBlock(id),
+        let name: [UInt8] = [UInt8](hex: String(id.prefix { $0 != "-" })) ?? []
+        guard try await awaitedTransaction(of: name) == nil,
             let sealed = FileManager.default.contents(atPath: path(id))
         else { return }
         guard let bytes = Seal.decrypt(Array(sealed), keys.portalKey, at: Self.place(id)),

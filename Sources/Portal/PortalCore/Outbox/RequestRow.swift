@@ -78,14 +78,6 @@ extension PortalStore {
         }
     }
 
-    func note(late transaction: String, of row: RequestRow) async throws {
-        try await write(
-            """
-            INSERT OR IGNORE INTO late_transaction
-            VALUES (\(Data([UInt8](hex: transaction) ?? [])), \(Data(row.name)), \(row.roles.rawValue))
-            """)
-    }
-
     func delete(_ row: RequestRow) async throws {
         try await write(
             "DELETE FROM request WHERE name = \(Data(row.name)) AND roles = \(row.roles.rawValue)")
