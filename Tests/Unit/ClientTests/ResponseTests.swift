@@ -124,9 +124,15 @@ struct ResponseTests {
         let document = try OpenAPIDocument()
         let member = [
             AnyResource(Resource<V1.Operation>(MemberResource.operation.path)),
-            AnyResource(MemberResource.dryRun), AnyResource(MemberResource.resolvedDevices),
-            AnyResource(MemberResource.resolvedReads),
+            AnyResource(MemberResource.resolvedDevices), AnyResource(MemberResource.resolvedReads),
+            AnyResource(Resource<V1.OperationState>("/v1/keys/{id}/operations/{operation}")),
         ]
+        // One route has both responses.
+        let dryRuns = [AnyResource(MemberResource.dryRun), AnyResource(MemberResource.triedSteps)]
+        for (variant, resource) in dryRuns.enumerated() {
+            let json = try document.example(of: document.operation(resource.path).response, variant)
+            #expect(nilProperties(of: try resource.decode(json), resource.path) == [])
+        }
         for resource in try resources() + member {
             let operation = try document.operation(AnyResource.route(resource.path))
             let query = resource.path.drop { $0 != "?" }.dropFirst().split(separator: "&")

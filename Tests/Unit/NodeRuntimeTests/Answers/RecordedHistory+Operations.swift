@@ -1,4 +1,7 @@
 import Ledger
+import Merkle
+import NodeRuntime
+import Replica
 import SampleNetworks
 import SwiftProtobuf
 import Wire
@@ -13,7 +16,7 @@ extension RecordedHistory {
             SampleStep(action, as: Self.buyer, by: ["buyer"], refersBack: refersBack)
         }
         let document = SampleNetwork.commit(.case, to: [Self.initiative], content: "a complaint")
-        let size = UInt64(Self.entriesBeforeRules11 + 3)
+        let size = chain.replica.head.frontier.size
         let first = try apply(
             [step(document), step(document, refersBack: 1)], round: SampleNetwork.round(0),
             conditions: [SampleNetwork.unchanged(.documents, Self.buyer, since: size)])
