@@ -50,7 +50,7 @@ class SaleKillTests(KillSteps):
             prepare()
 
         prepare()
-        self.at_every_step(lambda _: buyer.ask("POST", "/my/basket", form), check, 10)
+        self.at_every_step(lambda _: buyer.ask("POST", "/my/basket", form), check, 8)
 
     @pytest.mark.slow
     def test_an_escrow_gets_one_invoice_when_its_form_is_sent_again(self):

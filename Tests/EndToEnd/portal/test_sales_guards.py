@@ -1,5 +1,6 @@
 """Sales by token, who may open private pages, abuse reports, and changes of keys."""
 
+import concurrent.futures
 import csv
 import datetime
 import hashlib
@@ -138,6 +139,19 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         poll("the page has a start", lambda: self.ask(f"/v1/pages/{page}")["forwardFrom"] == f"{free}T00:00:00Z")
         customer.ask("POST", "/my/basket", {"add": page, "when": "forward", "amount": "5"})
         self.assertIn(f'value="{free}"', customer.ask("GET", "/my/basket")[2])
+
+    def test_a_double_click_on_the_basket_sends_one_request_and_shows_no_error(self):
+        _, _, page = self.shop("--future-energy", "yes")
+        buyer = self.register("buyer")[1]
+        customer = self.user(buyer)
+        customer.ask("POST", "/my/basket", {"add": page, "when": "forward", "amount": "1"})
+        fields = re.findall(r'name="(\w+-\w+)" type="\w+" value="([^"]*)"', customer.ask("GET", "/my/basket")[2])
+        form = dict(fields, do="sale-request", billing="Kiel")
+        with concurrent.futures.ThreadPoolExecutor() as clicks:
+            statuses = list(clicks.map(lambda _: customer.ask("POST", "/my/basket", form)[0], range(2)))
+        self.assertLess(max(statuses), 400)
+        for path in f"/v1/reservations?buyer={buyer[3]}", f"/v1/documents?kind=request&author={buyer[3]}":
+            self.assertEqual(len(self.ask(path)["items"]), 1, path)
 
     def test_a_credit_note_has_a_page_and_leaves_the_payment_for_the_next_invoice(self):
         seller, _, page = self.shop()
