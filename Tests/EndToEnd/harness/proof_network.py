@@ -11,7 +11,7 @@ from harness.processes import poll
 from harness.running_network import RunningNetwork
 from harness.settings import ROOT
 
-#: The format of redemptions under rules 7, which has the country, and the start of such a proof in a page.
+#: The format of redemptions under rules 11, which are operations, and the start of such a proof in a page.
 STATEMENT_TYPE = verify_proofs.MEDIA_TYPES[10].encode()
 OPENING = b'<script type="' + STATEMENT_TYPE + b'">'
 
