@@ -56,7 +56,7 @@ def test_a_member_fails_while_a_removal_waits():
     assert first.sign(change + "Sunny --json").stdout == proposed
     assert "another request" in first.sign(change + "Cloudy", 1).stderr
     same = south.sign(change + "Agreed")
-    assert number_in(same) == json.loads(proposed)["entry"] and "Why: Sunny" in same.stderr
+    assert number_in(same) == str(json.loads(proposed)["entry"]) and "Why: Sunny" in same.stderr
     assert south.sign(change + "Agreed").stdout == same.stdout
 
 
