@@ -33,11 +33,11 @@ class RecallWalkTests(PortalWalk):
             buyer, _ = self.register("buyer")
             device = self.device(owner, "ROOF")
             days = self.write("days.csv", "".join(["device,start,end,wh\n", *reads("ROOF", range(4), 40_000)]))
-            self.drec("readings", "submit", days, *owner)
+            self.drec("readings", "submit", days, "--declared", *owner)
             self.drec("transfer", "60kWh", "--to", buyer, "--yes", *owner)
             self.device(owner, "SHED")
             real = self.write("real.csv", "".join(["device,start,end,wh\n", *reads("SHED", range(2), 40_000)]))
-            self.drec("readings", "submit", real, *owner)
+            self.drec("readings", "submit", real, "--declared", *owner)
             self.drec("document", "send", "--to", first, "--subject", "Roof", "--note", "Invoice",
                       "--devices", device, *owner)
 
