@@ -262,7 +262,7 @@ class BadNewsTests(TodaysStanding):
         self.drec("recall", "replace", recall, "--yes", *self.owner)
         self.assertEqual(self.get(f"/v1/recalls/{recall}")["replacedKilowattHours"], 1_300)
         proof = self.network.get(f"/v1/drecs/{self.sold.replace('..1000', '..3000')}/proof")[1].decode()
-        self.assertEqual(json.loads(proof)["mediaType"], "application/vnd.drec.proof.v9+json")
+        self.assertEqual(json.loads(proof)["mediaType"], "application/vnd.drec.proof.v11+json")
         self.assertHas(self.today(self.write("late.json", proof)), standing="faulty", recalledKilowattHours=1_500)
 
     def test_a_proof_is_compared_with_today(self):
