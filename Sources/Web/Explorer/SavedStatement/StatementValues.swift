@@ -61,7 +61,7 @@ struct StatementValues {
 
     private var isCurrent: Bool { page.statedChecksum != nil }
 
-    /// The conditions under which a sentence may appear or be left out; nil if the proof cannot tell.
+    /// The facts that decide which sentences a page needs; nil if the proof cannot tell.
     private var facts: [String: Bool?] {
         let isEstimated: Bool = statement.standing.contains { $0.notes.contains(.estimated) }
         return [
