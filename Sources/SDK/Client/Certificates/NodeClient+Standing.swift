@@ -94,18 +94,12 @@ extension NodeClient {
     }
 
     /// The recalls that pause devices of a producer.
-    ///
-    /// - Parameter chosen: nil for all its devices.
-    package func pausingRecalls(of producer: AccountID, among chosen: DeviceRanges? = nil)
-        async throws -> [LogIndex]
-    {
+    package func pausingRecalls(of producer: AccountID) async throws -> [LogIndex] {
         var found: Set<LogIndex> = []
         var seen: Set<[ProtoDeviceRange]> = []
         for recall in try await all(.recalls(producer: producer))
         where recall.status.isLive && seen.insert(recall.devices).inserted {
-            let named: [DeviceID] = DeviceRanges(kept: recall.devices).devices.filter {
-                chosen?.contains($0) != false
-            }
+            let named: [DeviceID] = Array(DeviceRanges(kept: recall.devices).devices)
             for batch in named.batched(upTo: V1.pageLimit) {
                 let pausing: [LogIndex] = try await devices(batch).values.compactMap(
                     \.pausedByRecall)
