@@ -1,4 +1,4 @@
-package import Ledger
+import Ledger
 import LedgerSchema
 import Localization
 package import Primitives
