@@ -7,6 +7,7 @@ import http.server
 import json
 import os
 import random
+import shutil
 import stat
 import re
 import subprocess
@@ -17,6 +18,7 @@ import pytest
 
 from harness import processes
 from harness.processes import PATIENCE, free_port
+from harness.lost_answers import ADVICE, finished
 from harness.proxy import Proxy
 from harness.running_network import FAILED, REFUSED, RunningNetwork, recorded_energy
 from harness.settings import DREC
@@ -438,15 +440,16 @@ class LostAnswerTests(RunningNetwork):
         takeover = re.search("[0-9a-f]{64}", self.drec("key", "new", self.path("lost-vault.key")).stdout)[0]
         register = ["account", "register", "--kind", "buyer", "--country", "IND", "--new-key",
                     self.path("lost.key"), "--profile", "contact=mail@example.org", "--takeover-key", takeover]
-        self.drec(*register, *self.initiative, code=FAILED, environment=self.cut(),
-                  says="drec account profile upload")
+        told = self.drec(*register, *self.initiative, code=FAILED, environment=self.cut(), says=ADVICE).stderr
         account = self.json("account", "list", "--limit", "50")["items"][-1]["id"]
         self.drec("account", "profile", "show", account, *self.initiative, code=REFUSED)
         kept = self.kept("net/keys/initiative.key")
         self.assertEqual(len(kept), 1)
-        self.drec("account", "profile", "upload", kept[0], says="uploaded")
+        copy = shutil.copy(kept[0], self.path("kept profile"))
+        finished(self, told.split(ADVICE)[1])
         self.drec("account", "profile", "show", account, *self.initiative,
                   says="contact: mail@example.org")
+        self.drec("account", "profile", "upload", copy, says="uploaded")
         self.assertEqual(self.kept("net/keys/initiative.key"), [])
         commit = ["account", "profile", "commit", *self.buyer]
         self.drec(*commit, "note=1", code=FAILED, environment=self.cut())

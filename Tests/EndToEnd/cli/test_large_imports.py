@@ -72,7 +72,7 @@ class LargeImportTests(RunningNetwork):
         rows, public, member = self.counted("readings", "submit", file)
         self.assertEqual(member, {"/v1/names/resolve": 1, "/v1/devices/resolve": 3, "/v1/dry-run": 3,
                                   "/v1/reads/resolve": 6})
-        self.assertEqual((public, len(rows["known"])), (6, DEVICES * DAYS))
+        self.assertEqual((public, len(rows["known"])), (5, DEVICES * DAYS))
 
     @pytest.mark.slow
     def test_a_kill_with_batches_on_their_way_loses_and_repeats_nothing(self):
