@@ -114,6 +114,7 @@ class SingleStepTests(KillSteps):
         staff.join(site.drec("portal", "invite", "Ida", "--config", site.node.configuration, *initiative)
                    .stdout.strip(), "ida")
         site.token, site.account = staff.token(roles="all"), "A1"
+        body = {"device": "D1", "reason": "other", "note": "No meter"}
 
         def check(step, answer):
             self.assertEqual(answer[0], 200, answer)
@@ -121,7 +122,7 @@ class SingleStepTests(KillSteps):
             site.drec("device", "reinstate", "D1", *initiative)
 
         self.at_every_step(
-            lambda step: site.act("device-suspend", {"device": "D1", "note": "No meter"}, f"check {step}"), check, 6)
+            lambda step: site.act("device-suspend", body, f"check {step}"), check, 6)
 
 
 class RestoreTests(unittest.TestCase):
