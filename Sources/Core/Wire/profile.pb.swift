@@ -334,6 +334,9 @@ package nonisolated struct ProtoMemberReport: Sendable {
 
   package var troubles: [ProtoMemberReport.Trouble] = []
 
+  /// To all:
+  package var blocksGivenUp: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated struct Address: Sendable {
@@ -837,7 +840,7 @@ nonisolated extension ProtoCopyResponse: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoMemberReport: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".MemberReport"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}observers\0\u{1}addresses\0\u{3}is_silent\0\u{1}running\0\u{1}troubles\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}observers\0\u{1}addresses\0\u{3}is_silent\0\u{1}running\0\u{1}troubles\0\u{3}blocks_given_up\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -850,6 +853,7 @@ nonisolated extension ProtoMemberReport: SwiftProtobuf.Message, SwiftProtobuf._M
       case 3: try { try decoder.decodeSingularBoolField(value: &self.isSilent) }()
       case 4: try { try decoder.decodeRepeatedBytesField(value: &self.running) }()
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.troubles) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.blocksGivenUp) }()
       default: break
       }
     }
@@ -871,6 +875,9 @@ nonisolated extension ProtoMemberReport: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.troubles.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.troubles, fieldNumber: 5)
     }
+    if self.blocksGivenUp != 0 {
+      try visitor.visitSingularUInt64Field(value: self.blocksGivenUp, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -880,6 +887,7 @@ nonisolated extension ProtoMemberReport: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.isSilent != rhs.isSilent {return false}
     if lhs.running != rhs.running {return false}
     if lhs.troubles != rhs.troubles {return false}
+    if lhs.blocksGivenUp != rhs.blocksGivenUp {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

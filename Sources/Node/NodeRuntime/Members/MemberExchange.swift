@@ -91,7 +91,7 @@ package struct MemberExchange: Service {
         let readers: Set<PublicKey> = gateway.audience.readers
         var common: ProtoMemberReport = .init()
         common.isSilent = operation.agreement?.silentBecause != nil
-        common.troubles = reports.lossEntry
+        common.blocksGivenUp = reports.blocksGivenUp?.rawValue ?? 0
         // A newcomer's key may still be listed after it got its seat.
         let guests: Set<PublicKey> = listed.subtracting(readers).subtracting(
             peers.filter { $0.role == .authority }.map(\.key))
@@ -129,7 +129,7 @@ package struct MemberExchange: Service {
     {
         var report: ProtoMemberReport = common
         report.running = operation.running?.map { Data($0.bytes) } ?? []
-        report.troubles += NodeTrouble.all(gateway.presentStatus, operation).map { trouble in
+        report.troubles = NodeTrouble.all(gateway.presentStatus, operation).map { trouble in
             .with {
                 $0.kind = trouble.kind.rawValue
                 $0.reason = trouble.reason

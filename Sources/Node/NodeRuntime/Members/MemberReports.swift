@@ -16,9 +16,6 @@ final class MemberReports: Sendable {
         var blocksGivenUp: Timestamp?
     }
 
-    /// Marks the entry of a report's troubles that holds ``blocksGivenUp``, and is not shown.
-    private static let lossKind: String = "blocksGivenUp"
-
     /// One member must not take all of another's places for observers.
     static let observersPerMember: Int = 8
 
@@ -43,21 +40,13 @@ final class MemberReports: Sendable {
     /// The latest time at which any authority's operator gave up lost blocks, as far as is known.
     var blocksGivenUp: Timestamp? { state.withLock { $0.blocksGivenUp } }
 
-    /// The entry that passes ``blocksGivenUp`` on; empty without one.
-    var lossEntry: [ProtoMemberReport.Trouble] {
-        guard let time = blocksGivenUp else { return [] }
-        return [.with { ($0.kind, $0.reason) = (Self.lossKind, String(time.rawValue)) }]
-    }
-
     func noteBlocksGivenUp(at time: Timestamp) {
         state.withLock { $0.blocksGivenUp = max(time, $0.blocksGivenUp ?? time) }
     }
 
     func take(_ bytes: Data, from authority: PublicKey) {
-        guard var report = try? ProtoMemberReport(serializedBytes: bytes) else { return }
-        let loss: ProtoMemberReport.Trouble? = report.troubles.first { $0.kind == Self.lossKind }
-        if let time = loss.flatMap({ UInt64($0.reason) }) { noteBlocksGivenUp(at: Timestamp(time)) }
-        report.troubles.removeAll { $0.kind == Self.lossKind }
+        guard let report = try? ProtoMemberReport(serializedBytes: bytes) else { return }
+        if report.blocksGivenUp > 0 { noteBlocksGivenUp(at: Timestamp(report.blocksGivenUp)) }
         let observers: [PublicKey] = report.observers.prefix(Self.observersPerMember).compactMap {
             PublicKey(bytes: $0)
         }
