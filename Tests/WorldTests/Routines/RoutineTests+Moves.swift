@@ -182,9 +182,9 @@ extension RoutineTests {
                 confirmations.append(fields)
             }
             let outdated = confirmations[0].merging(["seen": "other"]) { $1 }
-            #expect(
-                try await user.post("/my/certificates/sign", outdated).text.contains(
-                    "confirm again"))
+            let again = try await user.post("/my/certificates/sign", outdated)
+            let shown = again.status == 303 ? try await user.text(again.location) : again.text
+            #expect(shown.contains("confirm again"))
             for fields in confirmations { _ = try await user.post("/my/certificates/sign", fields) }
             #expect(try await member.balance(of: .buyer) == 60)
         }

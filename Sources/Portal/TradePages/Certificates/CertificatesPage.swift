@@ -60,7 +60,8 @@ struct CertificatesPage: VisitorPage {
         } catch is ChangedConsequences {
             var request: FormValues = values
             request.set([], as: "drecs")
-            return try await review(request, hasChanged: true)
+            // This form's own URL takes no GET.
+            return visit.reloadable(try await review(request, hasChanged: true), at: .certificates)
         } catch let invalid as InvalidRequest {
             return try await page(CertificateForm.names.state(values, invalid))
         }
