@@ -4,6 +4,7 @@ import LedgerSchema
 import Localization
 package import Primitives
 import SwiftProtobuf
+import Synchronization
 import Wire
 
 extension V1 {
@@ -41,6 +42,10 @@ enum RoundVerdict {
     case refused(FailureReason, isShared: Bool)
 }
 
+private final class FoundReceipts: Sendable {
+    let byEntry: Mutex<[LogIndex: FinalReceipt]> = .init([:])
+}
+
 extension NodeClient {
     func state(ofOperation id: [UInt8], key: PublicKey) async throws -> V1.OperationState {
         try await get(Resource("/v1/keys/\(key.hex)/operations/\(id.hex)"))
@@ -48,6 +53,16 @@ extension NodeClient {
 
     package func receipt(of entry: LogIndex) async throws -> FinalReceipt {
         try FinalReceipt(Answer(status: 200, bytes: await bytes(.entry(entry))))
+    }
+
+    /// In the order of the entries.
+    func receipts(of entries: [LogIndex]) async throws -> [FinalReceipt] {
+        let found: FoundReceipts = .init()
+        try await forEachAtOnce(entries) { entry in
+            let receipt: FinalReceipt = try await self.receipt(of: entry)
+            found.byEntry.withLock { $0[entry] = receipt }
+        }
+        return found.byEntry.withLock { known in entries.compactMap { known[$0] } }
     }
 
     /// - Throws: ``ClientFailure`` if the result is not known, ``AlreadyProposed``.

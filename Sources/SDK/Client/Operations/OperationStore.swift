@@ -26,9 +26,8 @@ extension NodeClient {
     package func finishedOperation<Value>(entries: [LogIndex], number: LogIndex?) async throws
         -> FinishedOperation<Value>
     {
-        var receipts: [FinalReceipt] = []
-        for entry in entries { receipts.append(try await receipt(of: entry)) }
-        return FinishedOperation(
-            nil, result: number.map { .entry($0) }, earlier: receipts, last: [])
+        FinishedOperation(
+            nil, result: number.map { .entry($0) }, earlier: try await receipts(of: entries),
+            last: [])
     }
 }

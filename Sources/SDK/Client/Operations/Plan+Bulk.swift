@@ -40,7 +40,7 @@ extension Plan {
     package func add(asManyAsFit candidates: [Candidate]) async throws -> Int {
         guard !isFull else { return 0 }
         let start: Int = steps.count
-        var count: Int = append(fitting: candidates[...])
+        var count: Int = append(fitting: candidates[...], as: \.self)
         // Only the ledger knows how much work the steps are.
         if count > 1, let (position, reason) = try await firstRefusal(),
             reason.code == .groupInvalid, position > start
@@ -59,28 +59,58 @@ extension Plan {
     package func add(
         whereAccepted candidates: [Candidate], refused: (Int, FailureReason) -> Void
     ) async throws {
-        var next: Int = 0
-        var width: Int = LedgerLimits.groupSteps
-        while !isFull, next < candidates.count {
-            let start: Int = steps.count
-            let count: Int = append(fitting: candidates[next...].prefix(width))
-            guard count > 0, refusals < Self.refusalsPerRound else {
-                removeSteps(from: start)
-                return markFull()
+        let check: DoubleCountingGuard = .init(signer: signer, genesis: try await signer.genesis())
+        _ = try await add(sifting: candidates[...], as: \.self) { step in
+            do {
+                try await check.check([step.submission])
+                return nil
+            } catch ClientFailure.refused(let reason) {
+                return reason
             }
-            guard let (position, reason) = try await firstRefusal(from: start) else {
-                next += count
+        } refused: { index, _, reason in
+            refused(index, reason)
+            return nil
+        }
+    }
+
+    /// Adds the steps that the ledger would accept, until the plan is full.
+    ///
+    /// - Parameters:
+    ///   - objection: a reason of the client's against a step. It precedes the ledger's.
+    ///   - refused: gets a refused item and its index. It returns what is to be tried in its place.
+    /// - Returns: the items whose steps were added, and those that must wait for a later round.
+    func add<Item>(
+        sifting items: ArraySlice<Item>, as candidate: (Item) -> Candidate,
+        objection: (Content) async throws -> FailureReason?,
+        refused: (Int, Item, FailureReason) throws -> Item?
+    ) async throws -> (added: [Item], waiting: ArraySlice<Item>) {
+        var added: [Item] = []
+        var open: ArraySlice<Item> = items
+        var width: Int = LedgerLimits.groupSteps
+        while !isFull, !open.isEmpty, refusals < Self.refusalsPerRound {
+            let start: Int = steps.count
+            guard append(fitting: open.prefix(width), as: candidate) > 0 else { break }
+            let refusal: (Int, FailureReason)? = try await firstRefusal(from: start, objection)
+            if let (position, _) = refusal { removeSteps(from: position) }
+            let accepted: Int = steps.count - start
+            added += open.prefix(accepted)
+            open.removeFirst(accepted)
+            guard let (position, reason) = refusal else {
                 width = min(2 * width, LedgerLimits.groupSteps)
                 continue
             }
-            removeSteps(from: position)
-            guard reason.code != .groupInvalid || position == 0 else { return markFull() }
-            next += position - start
-            refused(next, reason)
-            next += 1
-            width = position - start + 1
+            if reason.code == .groupInvalid, position > 0 { break }
+            let index: Int = open.startIndex
+            if let replacement = try refused(index, open[index], reason) {
+                open[index] = replacement
+            } else {
+                open.removeFirst()
+            }
+            width = accepted + 1
             if position > 0 { refusals += 1 }
         }
+        if !open.isEmpty { markFull() }
+        return (added, open)
     }
 
     /// The events of the steps so far and of these, which do not stay in the plan.
@@ -89,14 +119,18 @@ extension Plan {
     package func tried(with candidates: [Candidate]) async throws -> [V1.Events] {
         let start: Int = steps.count
         defer { removeSteps(from: start) }
-        _ = append(fitting: candidates[...])
+        _ = append(fitting: candidates[...], as: \.self)
         return try await tried()
     }
 
-    private func append(fitting candidates: ArraySlice<Candidate>) -> Int {
+    /// An empty plan takes a step of any size, since a plan without steps would mean "done".
+    ///
+    /// - Returns: how many were added.
+    func append<Item>(fitting items: ArraySlice<Item>, as candidate: (Item) -> Candidate) -> Int {
         var count: Int = 0
-        for one in candidates {
-            guard hasRoom(for: one.action, reads: one.reads) else { break }
+        for item in items {
+            let one: Candidate = candidate(item)
+            guard steps.isEmpty || hasRoom(for: one.action, reads: one.reads) else { break }
             _ = append(
                 Content(
                     action: one.action, reads: one.reads, signer: one.signer ?? signer,
@@ -122,18 +156,14 @@ extension Plan {
         return position.flatMap { steps.indices.contains($0) ? $0 : nil }
     }
 
-    /// Also asks the checks that precede signing.
-    private func firstRefusal(from start: Int) async throws -> (Int, FailureReason)? {
+    private func firstRefusal(
+        from start: Int, _ objection: (Content) async throws -> FailureReason?
+    ) async throws -> (Int, FailureReason)? {
         let first: (Int, FailureReason)? = try await firstRefusal()
         if let (position, reason) = first, position < start { throw ClientFailure.refused(reason) }
-        let check: DoubleCountingGuard = .init(signer: signer, genesis: try await signer.genesis())
         let all: [Content] = steps
-        for position in start..<(first?.0 ?? all.count) {
-            do {
-                try await check.check([all[position].submission])
-            } catch ClientFailure.refused(let reason) {
-                return (position, reason)
-            }
+        for position in start...(first?.0 ?? all.count - 1) {
+            if let reason = try await objection(all[position]) { return (position, reason) }
         }
         return first
     }

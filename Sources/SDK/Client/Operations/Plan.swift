@@ -167,6 +167,18 @@ package final class Plan: Sendable {
         }
     }
 
+    /// Whether all other steps only explain one action, so that an open proposal of that action
+    /// stands for the whole plan.
+    var hasOneAction: Bool {
+        let actions: Int = steps.count { step in
+            switch step.action {
+            case .commitDocument, .commentOnProposal: false
+            default: true
+            }
+        }
+        return actions <= 1 && !isFull
+    }
+
     /// Whether both would sign the same actions for the same accounts.
     func hasSameSteps(as other: Plan) -> Bool {
         steps.elementsEqual(other.steps) {

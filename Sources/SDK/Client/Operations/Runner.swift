@@ -8,7 +8,7 @@ import Wire
 /// One run of an operation. Of all attempts at a round, the ledger applies only the first, so the
 /// runner is free to plan and sign again whenever it is in doubt.
 struct Runner<Value> {
-    typealias Start = (finished: FinishedOperation<Value>?, hasOperations: Bool, hasRounds: Bool)
+    typealias Start = (finished: FinishedOperation<Value>?, hasOperations: Bool, steps: Int)
     private typealias Record = V1.OperationState.Operation
 
     /// The ledger before a plan is made.
@@ -46,7 +46,8 @@ struct Runner<Value> {
     private let note: RoundNote
 
     private var uploads: Uploads = .init()
-    private var receipts: [LogIndex: FinalReceipt] = [:]
+    /// Of each round, by its first entry.
+    private var receipts: [LogIndex: [FinalReceipt]] = [:]
     /// The values of the plans that were sent, by their transactions' ids.
     private var values: [String: Value] = [:]
     private var confirmed: Phrase?
@@ -78,10 +79,11 @@ struct Runner<Value> {
         isOneRound: Bool = false
     ) async throws -> FinishedOperation<Value> {
         var single: SingleSteps = .init(channel: channel, after: request.singleSteps ?? [])
-        (refused, lostRaces) = (nil, 0)
+        (refused, lostRaces, values) = (nil, 0, [:])
         while lostRaces < Self.tries {
             let position: Position = try await position(after: single)
             if let finished = try finished(at: position) { return finished }
+            if isOneRound, let late = ownRound(at: position) { return late }
             let plan: Plan = blankPlan(at: position)
             do {
                 guard let value = try await fill(plan, by: procedure, at: position) else {
@@ -97,12 +99,14 @@ struct Runner<Value> {
                     }
                 guard let last, plan.isLast || plan.steps.isEmpty || isOneRound else { continue }
                 return .init(value, result: plan.result, earlier: plan.earlier, last: last)
-            } catch let repeated as AlreadyProposed {
+            } catch let repeated as AlreadyProposed where plan.hasOneAction {
+                guard try await giveUp(at: position) else { continue }
                 let receipt: FinalReceipt = try await client.receipt(ofRepeated: repeated.number)
                 return .init(nil, result: nil, earlier: plan.earlier, last: [receipt])
             } catch let error where !Self.isTemporary(error) {
                 guard try await giveUp(at: position) else { continue }
-                throw Self.stating(single.sent.isEmpty ? plan.earlier : single.sent, in: error)
+                let cause: any Error = (error as? AlreadyProposed)?.failure ?? error
+                throw Self.stating(single.sent.isEmpty ? plan.earlier : single.sent, in: cause)
             }
         }
         throw ClientFailure.failed(
@@ -114,7 +118,8 @@ struct Runner<Value> {
     /// The operation's state, for a caller that reads much before its first round.
     mutating func start() async throws -> Start {
         let position: Position = try await position(after: SingleSteps(channel: channel))
-        return (try finished(at: position), position.state.hasOperations, !position.rounds.isEmpty)
+        let steps: Int = position.rounds.joined().count
+        return (try finished(at: position), position.state.hasOperations, steps)
     }
 
     private mutating func position(after single: SingleSteps) async throws -> Position {
@@ -137,12 +142,10 @@ struct Runner<Value> {
 
     private mutating func receipts(of round: V1.OperationState.Round) async throws -> [FinalReceipt]
     {
-        var found: [FinalReceipt] = []
-        for offset in 0..<UInt64(clamping: round.steps) {
-            let entry: LogIndex = .init(round.entry.rawValue + offset)
-            if receipts[entry] == nil { receipts[entry] = try await client.receipt(of: entry) }
-            found += [receipts[entry]].compactMap(\.self)
-        }
+        if let known = receipts[round.entry] { return known }
+        let found: [FinalReceipt] = try await client.receipts(
+            of: (0..<UInt64(clamping: round.steps)).map { LogIndex(round.entry.rawValue + $0) })
+        receipts[round.entry] = found
         return found
     }
 
@@ -154,6 +157,15 @@ struct Runner<Value> {
         return FinishedOperation(
             last.first.flatMap { values[$0.id] }, result: position.note?.result,
             earlier: position.rounds.dropLast().flatMap(\.self), last: last)
+    }
+
+    /// An attempt of this run that has applied although the node's answer was no receipt.
+    private func ownRound(at position: Position) -> FinishedOperation<Value>? {
+        for round in position.rounds {
+            guard let first = round.first, let value = values[first.id] else { continue }
+            return FinishedOperation(value, result: nil, earlier: [], last: round)
+        }
+        return nil
     }
 
     private func blankPlan(at position: Position) -> Plan {
@@ -256,7 +268,8 @@ struct Runner<Value> {
     {
         switch verdict {
         case .final(let final):
-            for receipt in final { receipts[receipt.index] = receipt }
+            if let first = final.first { receipts[first.index] = final }
+            hasReadAgain = false
             (refused, lostRaces, isNonceContested) = (nil, 0, false)
             return final
         case .refused(let reason, let isShared):
@@ -350,6 +363,10 @@ struct Runner<Value> {
         reason.number = (error as? ClientFailure)?.reason.number
         return ClientFailure.refused(reason)
     }
+}
+
+extension AlreadyProposed {
+    fileprivate var failure: ClientFailure { .refused(reason) }
 }
 
 extension FailureReason {

@@ -12,12 +12,18 @@ package final class SetOperation {
         let receipts: [FinalReceipt]
     }
 
+    private typealias Sifted<Item> = (
+        accepted: [[Item]], waiting: ArraySlice<[Item]>, hasRefusals: Bool
+    )
+
     package let signer: Signer
     /// Nil under rules 10.
     private var runner: Runner<Bool>?
     private var hasFailures: Bool = false
     /// Whether rounds are recorded, but not the last one.
     private var isOpen: Bool = false
+    /// The number of recorded steps that the caller knew of when it chose the open items.
+    private var knownSteps: Int
     /// Whether a round was refused, so that later ones are tried first.
     private var expectsRefusals: Bool = false
 
@@ -27,7 +33,8 @@ package final class SetOperation {
         let start: Runner<Bool>.Start = try await runner.start()
         if let finished = start.finished { throw FinishedElsewhere(receipts: finished.receipts) }
         self.runner = start.hasOperations ? runner : nil
-        isOpen = start.hasRounds
+        knownSteps = start.steps
+        isOpen = start.steps > 0
     }
 
     /// A repetition then tries the failed items again, and does not report a success.
@@ -77,27 +84,64 @@ package final class SetOperation {
         as step: ([Item]) -> Signer.Submission, report: ([Item], BulkResult) -> Void
     ) async throws {
         var open: ArraySlice<[Item]> = lists[...]
+        // The refusal of a round that a dry run had accepted.
         var refusal: (any Error)?
         while !open.isEmpty {
-            var round: SetRound<Item> = try await .init(firstOf: open, in: field, by: signer, step)
-            open.removeFirst(round.lists.count)
+            let plan: Plan = try await signer.blankPlan()
+            var round: [[Item]] = .init(
+                open.prefix(plan.append(fitting: open) { Plan.Candidate(step($0)) }))
+            open.removeFirst(round.count)
             if expectsRefusals {
-                let hasChanged: Bool = try await round.sift(step) { report($0, .refused($1)) }
-                if let refusal, !hasChanged { throw refusal }
-                open.insert(contentsOf: round.postponed, at: open.startIndex)
+                let sifted: Sifted<Item> = try await sift(round, in: field, as: step) {
+                    report([$0], .refused($1))
+                }
+                if let refusal, !sifted.hasRefusals { throw refusal }
+                round = sifted.accepted
+                open.insert(contentsOf: sifted.waiting, at: open.startIndex)
             }
             do {
                 let receipts: [FinalReceipt] = try await send(
-                    round.lists.map(step), channel, isLast: isLast && open.isEmpty)
-                for (items, receipt) in zip(round.lists, receipts) { report(items, .done(receipt)) }
+                    round.map(step), channel, isLast: isLast && open.isEmpty)
+                for (items, receipt) in zip(round, receipts) { report(items, .done(receipt)) }
                 refusal = nil
             } catch  where Signer.refusal(error) != nil && (field == nil || !(error is Unconfirmed))
             {
-                refusal = error
+                refusal = expectsRefusals ? error : nil
                 expectsRefusals = true
-                open.insert(contentsOf: round.lists, at: open.startIndex)
+                open.insert(contentsOf: round, at: open.startIndex)
             }
         }
+    }
+
+    /// Takes out items until the ledger would accept the round.
+    ///
+    /// - Parameter field: the name of the list in a step's action; nil if a step is one item.
+    /// - Throws: a refusal that is about no single item.
+    private func sift<Item>(
+        _ lists: [[Item]], in field: String?, as step: ([Item]) -> Signer.Submission,
+        refused: (Item, FailureReason) -> Void
+    ) async throws -> Sifted<Item> {
+        let check: DoubleCountingGuard = .init(signer: signer, genesis: try await signer.genesis())
+        let plan: Plan = try await signer.blankPlan()
+        var hasRefusals: Bool = false
+        let (accepted, waiting): ([[Item]], ArraySlice<[Item]>) = try await plan.add(
+            sifting: lists[...], as: { Plan.Candidate(step($0)) },
+            objection: { next in
+                // A doubt about a list is its caller's to settle.
+                field == nil ? try await check.objection(to: next.submission) : nil
+            },
+            refused: { _, list, refusal in
+                let reason: FailureReason = refusal.withoutStep
+                let index: Int? = if let field { reason.index(in: field) } else { 0 }
+                guard let index, list.indices.contains(index) else {
+                    throw ClientFailure.refused(reason)
+                }
+                var others: [Item] = list
+                refused(others.remove(at: index), reason)
+                hasRefusals = true
+                return others.isEmpty ? nil : others
+            })
+        return (accepted, waiting, hasRefusals)
     }
 
     private func send(_ steps: [Signer.Submission], _ channel: ProtoChannel, isLast: Bool)
@@ -107,7 +151,12 @@ package final class SetOperation {
         let ends: Bool = isLast && !hasFailures
         runner?.channel = channel
         let done: FinishedOperation<Bool>? = try await runner?.run(
-            { plan in
+            { [knownSteps] plan in
+                // The other run's round may have had the same items.
+                guard plan.earlier.count <= knownSteps else {
+                    throw ClientFailure.failed(
+                        "another run with this idempotency key came first, and is not finished")
+                }
                 for step in steps { plan.add(step.action, reads: step.reads) }
                 plan.isLast = ends
                 return true
@@ -116,6 +165,7 @@ package final class SetOperation {
         if receipts.last?.isRepeated == true { throw ClientFailure.refused(.init(.alreadySo)) }
         guard done?.value != nil else { throw FinishedElsewhere(receipts: receipts) }
         isOpen = !ends
+        knownSteps += steps.count
         return receipts.suffix(steps.count)
     }
 
@@ -143,5 +193,32 @@ extension Signer {
         } catch let finished as SetOperation.FinishedElsewhere {
             return finished.receipts
         }
+    }
+}
+
+extension Plan.Candidate {
+    fileprivate init(_ step: Signer.Submission) { self.init(step.action, reads: step.reads) }
+}
+
+extension DoubleCountingGuard {
+    /// A doubt counts too, since nobody is asked in the middle of a set.
+    fileprivate func objection(to step: Signer.Submission) async throws -> FailureReason? {
+        do {
+            try await check([step])
+            return nil
+        } catch {
+            guard let reason = Signer.refusal(error) else { throw error }
+            return reason
+        }
+    }
+}
+
+extension FailureReason {
+    /// An item's refusal is reported beside its own name, not that of its step.
+    fileprivate var withoutStep: FailureReason {
+        guard let position = index(in: "steps") else { return self }
+        var reason: FailureReason = self
+        reason.field = field.map { "#" + $0.dropFirst("#/steps/\(position)".count) }
+        return reason
     }
 }
