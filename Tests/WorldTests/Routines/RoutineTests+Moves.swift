@@ -168,6 +168,17 @@ extension RoutineTests {
         }
     }
 
+    @Test func `an interrupted request is finished with the token that repeated it`() async throws {
+        try await TestMember.run { member in
+            try await member.generate(80)
+            try await member.interruptTransfer(by: member.token(.owner, days: 1))
+            try await member.interruptTransfer(by: member.token(.owner, days: 40))
+            member.clock.advance(days: 2)
+            try await member.runUntilIdle()
+            #expect(try await member.balance(of: .buyer) == 7)
+        }
+    }
+
     @Test func `two reviews of an amount can both be confirmed`() async throws {
         try await TestMember.run { member in
             try await member.generate(80)

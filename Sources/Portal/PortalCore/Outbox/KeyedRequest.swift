@@ -7,7 +7,7 @@ import Wire
 
 /// The way of one request through the ``Outbox``.
 struct KeyedRequest: OperationStore {
-    /// The request was refused or finished while its resumption waited.
+    /// The request was refused or finished while its resumption waited, or its sender's access ended.
     struct Ended: Error {}
 
     let outbox: Outbox
@@ -122,7 +122,9 @@ struct KeyedRequest: OperationStore {
     ) async throws {
         if !row.isStored { try await store.save(row) }
         row.isStored = true
-        guard let work, !outbox.isUnfinished(row) else { return }
+        // Access can end while a request waits for its turn, or between its rounds.
+        if isResumption, try await !outbox.isPermitted(row.signer) { throw Ended() }
+        guard let work else { return }
         try outbox.keep(work, of: row, request, from: own, by: signer, channel: channel)
     }
 

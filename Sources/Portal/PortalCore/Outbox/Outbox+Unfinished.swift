@@ -24,6 +24,7 @@ extension Outbox {
         let own: UInt64
         let account: UInt64
         let channel: Int
+        let signer: [UInt8]
         let seed: [UInt8]
         let made: UInt64
     }
@@ -42,21 +43,33 @@ extension Outbox {
 
     func forgetWork(of row: RequestRow) { unlink(path(Self.id(of: row))) }
 
+    private func unfinished(_ id: String) -> Unfinished? {
+        guard let sealed = FileManager.default.contents(atPath: path(id)),
+            let bytes = Seal.decrypt(Array(sealed), keys.portalKey, at: Self.place(id))
+        else { return nil }
+        return try? JSONDecoder().decode(Unfinished.self, from: Data(bytes))
+    }
+
+    /// The latest sender's key replaces an earlier one, whose access may have ended.
+    ///
     /// It needs no sync: after a power cut, the sender's repetition finishes the request.
     func keep(
         _ work: StoredWork, of row: RequestRow, _ request: OperationRequest, from own: AccountID,
         by signer: Signer, channel: ProtoChannel
     ) throws {
         let id: String = Self.id(of: row)
+        let earlier: Unfinished? = self.unfinished(id)
+        guard earlier?.signer != row.signer.bytes else { return }
         let unfinished: Unfinished = .init(
             work: work, key: request.key, roles: request.roles.rawValue, own: own.rawValue,
             account: signer.account.rawValue, channel: channel.rawValue,
+            signer: row.signer.bytes,
             seed: keys.seal(try signer.storableKey(), at: Self.keyPlace(id)),
-            made: store.clock.seconds)
+            made: earlier?.made ?? store.clock.seconds)
         let sealed: [UInt8] = Seal.encrypt(
             Array(try JSONEncoder().encode(unfinished)), keys.portalKey, at: Self.place(id))
         mkdir(folder, 0o700)
-        let descriptor: Int32 = open(path(id), O_CREAT | O_WRONLY | O_CLOEXEC, 0o600)
+        let descriptor: Int32 = open(path(id), O_CREAT | O_TRUNC | O_WRONLY | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
         try FileHandle(fileDescriptor: descriptor, closeOnDealloc: true).write(contentsOf: sealed)
     }
@@ -116,10 +129,9 @@ extension Outbox {
     package func resume(_ id: String) async throws {
         let name: [UInt8] = [UInt8](hex: String(id.prefix { $0 != "-" })) ?? []
         guard try await awaitedTransaction(of: name) == nil,
-            let sealed = FileManager.default.contents(atPath: path(id))
+            FileManager.default.fileExists(atPath: path(id))
         else { return }
-        guard let bytes = Seal.decrypt(Array(sealed), keys.portalKey, at: Self.place(id)),
-            let found = try? JSONDecoder().decode(Unfinished.self, from: Data(bytes)),
+        guard let found = unfinished(id),
             store.clock.seconds < found.made + Self.resumedSeconds,
             let key = try await keys.open(found.seed, at: Self.keyPlace(id)),
             try await isPermitted(key.publicKey)
@@ -135,7 +147,7 @@ extension Outbox {
     }
 
     /// The ledger checks the key's roles and delegations.
-    private func isPermitted(_ key: PublicKey) async throws -> Bool {
+    func isPermitted(_ key: PublicKey) async throws -> Bool {
         guard let holder = try await store.holders(of: [key])[key] else { return false }
         guard !holder.isExpired(at: store.clock.now) else { return false }
         return try await client.validKey(key) != nil
