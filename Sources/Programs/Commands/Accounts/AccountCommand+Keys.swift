@@ -143,7 +143,7 @@ extension AccountCommand {
             -> FinishedOperation<Void>
         {
             var request: OperationRequest = .init("account-take-over")
-            request.willSend = { [run = Invocation.current] in run?.noteSending(hasKey: true) }
+            request.willSend = { [run = Invocation.current] in run?.noteSending(addingKey: false) }
             return try await signer.run(request, channel: .cli) { plan in
                 let latest: V1.Transaction? = try await signer.client.all(
                     .transactions(account: signer.account, action: .takeOver)

@@ -57,12 +57,15 @@ extension DescribedOptions: NamedValues {
 }
 
 extension Digest {
-    /// The hash of a table that a command reads later. A pipe can be read only once, so it counts
-    /// as empty.
+    /// Stands for a table that can be read only once.
+    static let ofPipe: Digest = .sha256(Array("pipe".utf8))
+
+    /// The hash of a table that a command reads later, and reports if it is missing.
     static func ofTable(at path: String) throws -> Digest {
         var hasher: SHA256Hasher = .init()
         var status: stat = .init()
-        if stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG {
+        if stat(path, &status) == 0, status.st_mode & S_IFMT != S_IFDIR {
+            guard status.st_mode & S_IFMT == S_IFREG else { return ofPipe }
             let handle: FileHandle = try .init(forReadingFrom: URL(fileURLWithPath: path))
             while let data = try handle.read(upToCount: 1 << 20), !data.isEmpty {
                 hasher.update(Array(data))

@@ -25,11 +25,11 @@ final class Invocation: Sendable {
     /// How to finish the command; nil until it has sent a round.
     var advice: String? { finishing.withLock { $0 } }
 
-    /// - Parameter hasKey: whether the arguments have an idempotency key.
-    func noteSending(hasKey: Bool) {
+    /// - Parameter addingKey: whether the command that finishes it needs the random key.
+    func noteSending(addingKey: Bool) {
         guard advice == nil else { return }
         let name: [String] = command
-        let key: [String] = hasKey ? [] : ["--idempotency-key", randomKey]
+        let key: [String] = addingKey ? ["--idempotency-key", randomKey] : []
         let words: [String] = ["drec"] + name + key + arguments.dropFirst(name.count)
         let advice: String =
             "To finish it, and do nothing twice, run: "

@@ -49,6 +49,13 @@ extension OperationCommand {
         -> OperationRequest
     {
         let given: String? = idempotency.idempotencyKey
+        // Without a key, a command that reads a table skips the rows that the ledger has.
+        let readsPipe: Bool = files.contains(.ofPipe)
+        if given != nil, readsPipe {
+            throw ValidationError(
+                "--idempotency-key: a pipe cannot be compared with an earlier request. "
+                    + "Give a file, or leave the option out.")
+        }
         if given != nil, part == 0 { try await requireOperations() }
         let invocation: Invocation = Invocation.current ?? Invocation([Self._commandName])
         let input: CanonicalJSON = [
@@ -57,7 +64,7 @@ extension OperationCommand {
         var request: OperationRequest = .init(
             invocation.command.joined(separator: "-") + (part == 0 ? "" : "/\(part)"),
             key: given ?? invocation.randomKey, input: input.canonicalBytes, roles: roles)
-        request.willSend = { invocation.noteSending(hasKey: given != nil) }
+        request.willSend = { invocation.noteSending(addingKey: given == nil && !readsPipe) }
         return request
     }
 
