@@ -31,7 +31,10 @@ struct AttestationsPage: VisitorPage {
         let request: OperationRequest = operation("issue-all-attested", values, roles: .all)
         let earlier: [FinalReceipt]? = try await signer.run(set: request) { set in
             let entries = try await client.evidenceToIssue(of: visitor.account).attested
-            try await set.issue(entries, channel: .web) { tally.add($0, $1) }
+            try await set.issue(entries, channel: .web) { entry, result in
+                tally.add(entry, result)
+                if case .refused = result { set.leaveUnfinished() }
+            }
         }
         return try await list(FormValues(), notice: earlier == nil ? tally.issued : .doneBefore)
     }

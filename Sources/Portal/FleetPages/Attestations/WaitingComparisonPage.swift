@@ -52,8 +52,11 @@ struct WaitingComparisonPage: VisitorPage {
             ).entries.filter { agreeing.contains($0.entry.rawValue) }
             let key: String = "attest \(job.id) \(found.fingerprint) \(values["number"])"
             let request: OperationRequest = operation("attest-all", key: key, roles: .attesting)
-            let earlier: [FinalReceipt]? = try await signer.run(set: request) {
-                try await $0.attest(entries, channel: .web) { tally.add($0.entry, $1) }
+            let earlier: [FinalReceipt]? = try await signer.run(set: request) { set in
+                try await set.attest(entries, channel: .web) { verification, result in
+                    tally.add(verification.entry, result)
+                    if case .refused = result { set.leaveUnfinished() }
+                }
             }
             guard earlier == nil else { return try await page(values, notice: .doneBefore) }
             let notice = tally.notice(
