@@ -40,6 +40,9 @@ package nonisolated enum ProtoConditionSubject: SwiftProtobuf.Enum, Swift.CaseIt
 
   /// number: the account that is their author
   case documents // = 3
+
+  /// number: the device whose details were read
+  case device // = 4
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -52,6 +55,7 @@ package nonisolated enum ProtoConditionSubject: SwiftProtobuf.Enum, Swift.CaseIt
     case 1: self = .thread
     case 2: self = .reservation
     case 3: self = .documents
+    case 4: self = .device
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -62,6 +66,7 @@ package nonisolated enum ProtoConditionSubject: SwiftProtobuf.Enum, Swift.CaseIt
     case .thread: return 1
     case .reservation: return 2
     case .documents: return 3
+    case .device: return 4
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -72,6 +77,7 @@ package nonisolated enum ProtoConditionSubject: SwiftProtobuf.Enum, Swift.CaseIt
     .thread,
     .reservation,
     .documents,
+    .device,
   ]
 
 }
@@ -4093,7 +4099,7 @@ package nonisolated struct ProtoChangeSponsor: Sendable {
 fileprivate nonisolated let _protobuf_package = "drec.v1"
 
 nonisolated extension ProtoConditionSubject: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0CONDITION_SUBJECT_UNSPECIFIED\0\u{1}CONDITION_SUBJECT_THREAD\0\u{1}CONDITION_SUBJECT_RESERVATION\0\u{1}CONDITION_SUBJECT_DOCUMENTS\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0CONDITION_SUBJECT_UNSPECIFIED\0\u{1}CONDITION_SUBJECT_THREAD\0\u{1}CONDITION_SUBJECT_RESERVATION\0\u{1}CONDITION_SUBJECT_DOCUMENTS\0\u{1}CONDITION_SUBJECT_DEVICE\0")
 }
 
 nonisolated extension ProtoChannel: SwiftProtobuf._ProtoNameProviding {

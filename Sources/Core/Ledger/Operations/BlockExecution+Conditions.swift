@@ -25,9 +25,7 @@ extension BlockExecution {
                     .groupInvalid, "\(field).read_before", "The log has fewer entries.",
                     limit: nextIndex.rawValue)
             }
-            let change: ProtoLastChangeValue? = try state.message(
-                ProtoLastChangeValue.self, for: subject(of: condition, field))
-            let unchangedFrom: UInt64 = change?.unchangedFrom ?? recordedFrom
+            let unchangedFrom: UInt64 = try lastChange(of: condition, field) ?? recordedFrom
             guard unchangedFrom <= condition.readBefore else {
                 throw Refusal(
                     .conditionOutdated, field, "It must be read after entry \(unchangedFrom - 1).",
@@ -64,8 +62,9 @@ extension BlockExecution {
         return try state.rules(at: Timestamp(0)).hasOperations ? 0 : context.logSize
     }
 
-    private func subject(of condition: ProtoCondition, _ field: String) throws -> StateKey {
-        let number: UInt64 = condition.number
+    /// The entry after the subject's last change; nil if none is recorded.
+    private func lastChange(of condition: ProtoCondition, _ field: String) throws -> UInt64? {
+        var number: UInt64 = condition.number
         switch condition.subject {
         case .thread:
             let sale: ProtoSaleValue? = try state.message(
@@ -73,7 +72,12 @@ extension BlockExecution {
             guard let thread = try thread(ofDocument: sale?.request ?? number) else {
                 throw Refusal(.documentUnknown, "\(field).number")
             }
-            return .lastChange(.thread, thread)
+            number = thread
+        case .device:
+            guard let revision = try state.lastRevision(of: DeviceID(number)) else {
+                throw Refusal(.deviceUnknown, "\(field).number")
+            }
+            return revision.value.entry + 1
         case .reservation:
             guard try state.value(for: .reservation(LogIndex(number))) != nil else {
                 throw Refusal(.reservationUnknown, "\(field).number")
@@ -81,7 +85,8 @@ extension BlockExecution {
         case .documents: _ = try requireAccount(AccountID(number), "\(field).number")
         case .unspecified, .UNRECOGNIZED: throw Refusal(.groupInvalid, "\(field).subject")
         }
-        return .lastChange(condition.subject, number)
+        let key: StateKey = .lastChange(condition.subject, number)
+        return try state.message(ProtoLastChangeValue.self, for: key)?.unchangedFrom
     }
 
     private func thread(ofDocument number: UInt64) throws -> UInt64? {

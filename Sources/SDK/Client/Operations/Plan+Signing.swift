@@ -67,6 +67,7 @@ extension Plan.Subject {
             switch self {
             case .thread(let entry): (.thread, entry.rawValue)
             case .reservation(let entry): (.reservation, entry.rawValue)
+            case .device(let device): (.device, device.rawValue)
             case .documents(let author): (.documents, author.rawValue)
             }
         return condition

@@ -26,6 +26,7 @@ package final class Plan: Sendable {
         /// By any of its documents or sales. A page is a thread.
         case thread(LogIndex)
         case reservation(LogIndex)
+        case device(DeviceID)
         case documents(of: AccountID)
     }
 
@@ -150,7 +151,7 @@ package final class Plan: Sendable {
                 document: (draft, contents)))
     }
 
-    /// The threads that steps write to are required without this.
+    /// The threads and devices that steps write to are required without this.
     package func require(unchanged subject: Subject) {
         state.withLock { if !$0.subjects.contains(subject) { $0.subjects.append(subject) } }
     }
@@ -198,6 +199,9 @@ package final class Plan: Sendable {
 
     func append(_ content: Content) -> Step {
         if let thread = content.action.thread { require(unchanged: .thread(thread)) }
+        if case .updateDevice(let update) = content.action {
+            require(unchanged: .device(DeviceID(update.device)))
+        }
         let size: Int = Self.size(
             of: content.action, content.reads, keys: content.signer.keys.count)
         return state.withLock {
