@@ -5,7 +5,6 @@ package import Hummingbird
 import Localization
 import Markup
 import NIOCore
-package import Workflows
 
 /// A file that a page or a token route sends to be saved.
 package struct Download: Sendable {

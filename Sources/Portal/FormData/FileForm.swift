@@ -1,11 +1,10 @@
-import Client
+package import Client
 import HTTPTypes
 package import Hummingbird
 package import Localization
 import NIOCore
 import PortalCore
 import Primitives
-package import Workflows
 
 /// A form whose photos or papers are held in memory while it is handled.
 package struct FileForm: Sendable {

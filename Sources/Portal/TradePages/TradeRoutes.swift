@@ -1,3 +1,4 @@
+import Client
 import FormData
 import HTTPTypes
 package import PortalAutomation

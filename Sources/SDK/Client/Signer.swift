@@ -123,7 +123,6 @@ package struct Signer: Sendable {
                 let bytes = try Transaction.sign(body, reads: reads, accountKeys: signers)
                 try sending(bytes)
                 let receipt: FinalReceipt = try await send(bytes, itemsOf: list)
-                if let proposal = receipt.proposal { ProposalLog.current?.add(proposal) }
                 return receipt
             } catch let repeated as AlreadyProposed {
                 return try await client.receipt(ofRepeated: repeated.number)

@@ -47,7 +47,7 @@ package struct Business: Sendable {
     /// - Parameters:
     ///   - text: nil for a field that was not sent; empty for one that was cleared.
     ///   - request: nil for work that nobody will repeat.
-    /// - Throws: ``InvalidRequest`` before anything is signed, ``UnreadableDocument``.
+    /// - Throws: ``InvalidRequest`` before anything is signed, `UnreadableDocument`.
     package func perform(
         _ procedure: Procedure, _ text: @escaping RequestText, files: [DocumentFile] = [],
         as request: OperationRequest? = nil, confirm: (Phrase) async throws -> Void = { _ in }
@@ -165,7 +165,7 @@ package struct Business: Sendable {
         return header
     }
 
-    /// - Throws: ``UnreadableDocument`` unless it has its contents.
+    /// - Throws: `UnreadableDocument` unless it has its contents.
     package func document(_ number: LogIndex) async throws -> OpenedDocument {
         let opened: OpenedDocument = try await documents.open([header(number)])[0]
         guard opened.status == .found else { throw UnreadableDocument(opened) }
@@ -239,7 +239,7 @@ package struct Business: Sendable {
         return (try await readableOutlines(page.items.map(\.number)), page.next)
     }
 
-    /// - Throws: ``UnreadableDocument`` if the key may not read one of the threads.
+    /// - Throws: `UnreadableDocument` if the key may not read one of the threads.
     package func readableOutlines(_ numbers: [LogIndex]) async throws -> [DocumentThread] {
         let found: [DocumentThread] = try await outlines(numbers)
         guard !found.contains(where: { $0.first.status == .forbidden }) else {

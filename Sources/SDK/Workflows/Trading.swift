@@ -18,5 +18,12 @@ package struct Trading: Sendable {
         self.client = client
     }
 
+    /// For one plan of a move, which it starts: make it before reading the holdings.
+    init(_ signer: Signer, _ chooser: Chooser, for plan: Plan) {
+        self.init(signer.account, signer.client)
+        self.chooser = chooser
+        chooser.begin(plan)
+    }
+
     package var now: Timestamp { client.clock.now }
 }

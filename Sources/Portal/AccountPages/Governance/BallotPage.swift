@@ -66,8 +66,7 @@ struct BallotPage: VisitorPage {
         guard let ballot = try await ballot(values) else { return try await ended() }
         do {
             try await record(values, .admin) {
-                Administration.comment(on: ballot.number, values.exact("why"), against: against)
-                    .action
+                AnyAction.comment(on: ballot.number, values.exact("why"), against: against)
             }
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["why": reason.localized])

@@ -1,8 +1,7 @@
-import Client
+package import Client
 import Foundation
 import GRDB
 import Primitives
-package import Workflows
 
 /// The private part of an application, which becomes a case on admission.
 package struct CompanyPapers: Sendable {

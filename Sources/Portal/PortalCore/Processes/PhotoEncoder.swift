@@ -1,5 +1,5 @@
 import CPhotos
-import Client
+package import Client
 import FairShares
 import Foundation
 import Ledger
@@ -7,7 +7,6 @@ import Localization
 import Primitives
 import Subprocess
 import SystemPackage
-package import Workflows
 
 /// Re-encodes photos in a child process, which removes their metadata and contains a decoder's
 /// faults.

@@ -1,3 +1,4 @@
+import Client
 package import FormData
 import Foundation
 import HTTPTypes

@@ -35,9 +35,9 @@ enum CertificateForm: String {
     {
         let text: RequestText = names.text(in: values)
         return switch CertificateForm(values) {
-        case .redeem: .redeem(try await trading.preview(RedemptionRequest(parsing: text)))
-        case .transfer: .transfer(try await trading.preview(TransferRequest(parsing: text)))
-        case .withdraw: .withdraw(try await trading.preview(WriteOffRequest(parsing: text)))
+        case .redeem: .redeem(try await RedemptionRequest(parsing: text).preview(trading))
+        case .transfer: .transfer(try await TransferRequest(parsing: text).preview(trading))
+        case .withdraw: .withdraw(try await WriteOffRequest(parsing: text).preview(trading))
         case nil: throw noAction
         }
     }

@@ -30,7 +30,7 @@ extension PendingCommand {
                     throw ClientFailure.refused(
                         "a quorum has approved \(proposal): to stop it, run drec pending cancel")
                 }
-                plan.add(Administration.comment(on: proposal, reason ?? "", against: true).action)
+                plan.add(.comment(on: proposal, reason ?? "", against: true))
             }
             await signing.report(done) { _ in "you vote no on \(proposal)" }
         }
@@ -52,7 +52,7 @@ extension PendingCommand {
 
         func run() async throws {
             try await record(
-                Administration.comment(on: proposal, reason).action, .admin,
+                .comment(on: proposal, reason), .admin,
                 saying: "your reason for \(proposal) is recorded")
         }
     }

@@ -172,3 +172,10 @@ extension Range<Timestamp> {
         Swift.min(lowerBound, other.lowerBound)..<Swift.max(upperBound, other.upperBound)
     }
 }
+
+extension NodeClient {
+    /// The first programme that issues certificates without attestation; nil if there is none.
+    package func irecProgramme() async throws -> V1.Programme? {
+        try await all(.programmes).first { !$0.attested && DueCertificates.issuesByPeriod($0) }
+    }
+}

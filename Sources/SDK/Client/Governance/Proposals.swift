@@ -1,7 +1,6 @@
 import LedgerSchema
 package import Localization
 package import Primitives
-import Synchronization
 import Wire
 
 extension Resource<V1.Proposal> {
@@ -25,7 +24,6 @@ extension NodeClient {
     package func receipt(ofRepeated proposal: LogIndex) async throws -> FinalReceipt {
         var receipt: FinalReceipt = try await receipt(of: proposal)
         receipt.isRepeated = true
-        if let made = receipt.proposal { ProposalLog.current?.add(made) }
         return receipt
     }
 }
@@ -74,21 +72,4 @@ extension V1.ProposalChanged {
             Phrase("Voting ends {time} (UTC).", ["time": expires])
         }
     }
-}
-
-/// Collects the proposals that some work makes, so that its caller does not report them as done.
-package final class ProposalLog: Sendable {
-    @TaskLocal static var current: ProposalLog?
-
-    private let proposals: Mutex<[V1.ProposalChanged]> = Mutex([])
-
-    package static func collect<Value>(_ work: () async throws -> Value) async rethrows
-        -> (value: Value, proposals: [V1.ProposalChanged])
-    {
-        let log: ProposalLog = ProposalLog()
-        let value: Value = try await $current.withValue(log) { try await work() }
-        return (value, log.proposals.withLock { $0 })
-    }
-
-    func add(_ proposal: V1.ProposalChanged) { proposals.withLock { $0.append(proposal) } }
 }

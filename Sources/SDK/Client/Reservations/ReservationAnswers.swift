@@ -25,19 +25,23 @@ package struct ReservationAnswers: Sendable {
         let answered: DeviceRanges = Self.devices(answeredIn: plan.earlier).intersection(asked.all)
         let open: DeviceRanges = (chosen ?? asked.all).removing(asked.given).removing(answered)
         if answered.count == 0 { try check(chosen, among: asked, declined: declined) }
-        let actions: [AnyAction] = Array(open.devices)
-            .batched(upTo: LedgerLimits.devicesPerTransaction).map { batch in
-                var action: ProtoAnswerReservation = .init()
-                action.reservation = entry.rawValue
-                action.devices = DeviceRanges(batch).messages
-                action.declined = declined
-                return .answerReservation(action)
-            }
-        try await plan.add(asManyAsFit: actions.map { Plan.Candidate($0, by: signer) })
+        try await plan.add(asManyAsFit: steps(for: open, of: entry, declined: declined))
         if !declined, open.overlaps(asked.all.removing(asked.free)), asked.free.count > 0 {
             try await explainRefusal(of: plan, offering: asked.free)
         }
         return open
+    }
+
+    package func steps(for devices: DeviceRanges, of entry: LogIndex, declined: Bool) -> [Plan
+        .Candidate]
+    {
+        Array(devices.devices).batched(upTo: LedgerLimits.devicesPerTransaction).map { batch in
+            var action: ProtoAnswerReservation = .init()
+            action.reservation = entry.rawValue
+            action.devices = DeviceRanges(batch).messages
+            action.declined = declined
+            return Plan.Candidate(.answerReservation(action), by: signer)
+        }
     }
 
     /// The devices that some steps have given or declined.

@@ -10,7 +10,6 @@ package enum Administration: Equatable, Sendable {
     case suspend(AccountID, ProtoSuspensionReason = .unspecified)
     /// No roles end the delegation.
     case delegate(AccountID, KeyRoles)
-    case comment(on: LogIndex, String, against: Bool = false)
     case cancelYield(CountryCode, effective: Timestamp)
     case revokeAttestation(LogIndex, attestor: AccountID, ProtoRevocationReason)
 
@@ -24,13 +23,6 @@ package enum Administration: Equatable, Sendable {
                 .with {
                     $0.delegate = id.rawValue
                     $0.roles = roles.rawValue
-                })
-        case .comment(let proposal, let reason, let against):
-            .commentOnProposal(
-                .with {
-                    $0.proposal = proposal.rawValue
-                    $0.against = against
-                    $0.reason = reason.split(whereSeparator: \.isWhitespace).joined(separator: " ")
                 })
         case .cancelYield(let country, let effective):
             .cancelPending(

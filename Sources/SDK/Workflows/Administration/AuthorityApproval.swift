@@ -59,8 +59,3 @@ package struct AuthorityApproval: Sendable {
         }
     }
 }
-
-extension V1.AuthorityChange {
-    /// Whether it has neither taken effect nor failed.
-    package var isOpen: Bool { [.proposed, .approved, .fixed].contains(status) }
-}

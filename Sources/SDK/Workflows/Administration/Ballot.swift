@@ -12,8 +12,7 @@ package struct Ballot: Sendable {
     package let approvals: [AccountID]
     package private(set) var votes: Int
     package let quorum: Int
-    /// The accounts with a seat.
-    package let voters: [AccountID]
+
     /// When voting opens or ends, or when the change takes effect.
     package let schedule: Phrase
     /// Exactly one of these two is set.
@@ -75,7 +74,6 @@ package struct Ballot: Sendable {
         votes = proposal.votes
         quorum = proposal.quorum
         seats = membership.seats
-        voters = Set(seats.map(\.account)).sorted()
         schedule = V1.ProposalChanged.nextStep(
             opens: proposal.opens, expires: proposal.expires, isEmergency: proposal.emergency,
             at: now)
@@ -90,12 +88,13 @@ package struct Ballot: Sendable {
         votes = membership.seats.count { change.approvals.contains($0.account) }
         quorum = membership.quorum
         seats = membership.seats
-        voters = Set(seats.map(\.account)).sorted()
         schedule = Phrase(
             "It takes effect {time} (UTC) at the earliest.", ["time": change.effective])
         outlook = membership.outlook(for: change.seatChanges, at: change.effective)
     }
 
+    /// The accounts with a seat.
+    package var voters: [AccountID] { Set(seats.map(\.account)).sorted() }
     package var halts: Bool { outlook?.after.halts == true }
 
     package var title: Phrase {

@@ -43,10 +43,6 @@ extension OversightSteps {
     {
         let name: String = input.words(field, isRequired: true)
         try input.invalid.check()
-        let found: AccountID? = try await input.invalid.attempt(field) {
-            try await client.account(called: name)
-        }
-        guard let found else { throw input.invalid }
-        return found
+        return try await InvalidRequest.checking(field) { try await client.account(called: name) }
     }
 }

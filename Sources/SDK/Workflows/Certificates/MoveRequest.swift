@@ -44,7 +44,7 @@ extension MoveRequest {
         }
         return try await Chooser.choosing(for: signer, preferring: shown) { chooser in
             try await signer.run(operation, channel: channel, confirm: ask) { plan in
-                let trading: Trading = chooser.trading(for: plan)
+                let trading: Trading = .init(signer, chooser, for: plan)
                 let moved: UInt64 = try plan.earlier.movedKilowattHours()
                 plan.result = plan.earlier.first.map { .entry($0.index) }
                 guard plan.earlier.isEmpty || moved < certificates.kilowattHours else { return }
@@ -121,27 +121,5 @@ extension [FinalReceipt] {
             }
         }
         return ranges.reduce(0) { $0 + $1.count }
-    }
-}
-
-extension TransferPreview: MovePreview {}
-extension RedemptionPreview: MovePreview {}
-extension WriteOffPreview: MovePreview {}
-
-extension TransferRequest: MoveRequest {
-    package func preview(_ trading: Trading) async throws -> TransferPreview {
-        try await trading.preview(self)
-    }
-}
-
-extension RedemptionRequest: MoveRequest {
-    package func preview(_ trading: Trading) async throws -> RedemptionPreview {
-        try await trading.preview(self)
-    }
-}
-
-extension WriteOffRequest: MoveRequest {
-    package func preview(_ trading: Trading) async throws -> WriteOffPreview {
-        try await trading.preview(self)
     }
 }

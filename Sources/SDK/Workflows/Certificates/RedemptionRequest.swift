@@ -54,7 +54,7 @@ package struct RedemptionRequest: Equatable, Sendable {
 }
 
 /// A checked redemption.
-package struct RedemptionPreview: Sendable {
+package struct RedemptionPreview: MovePreview {
     package let certificates: SelectedCertificates
     package let claim: Claim
     package let period: Period
@@ -76,21 +76,21 @@ package struct RedemptionPreview: Sendable {
     }
 }
 
-extension Trading {
-    package func preview(_ request: RedemptionRequest) async throws -> RedemptionPreview {
-        var invalid = request.problems(at: now)
+extension RedemptionRequest: MoveRequest {
+    package func preview(_ trading: Trading) async throws -> RedemptionPreview {
+        var invalid = problems(at: trading.now)
         // The period chooses the D-RECs, so a wrong one would be reported as a shortage too.
         guard invalid.problems[.period] == nil else { throw invalid }
-        let certificates = try await invalid.attempt(request.certificates.field) {
-            try await select(request.certificates, for: request.use, naming: request.vintage)
+        let certificates = try await invalid.attempt(self.certificates.field) {
+            try await trading.select(self.certificates, for: use, naming: vintage)
         }
         guard let certificates, invalid.problems.isEmpty else { throw invalid }
         let scope = ClaimScope(
             of: certificates.ranges, generatedIn: certificates.countries.map(\.description),
-            usedIn: request.claim.location.description, from: request.period.start,
-            to: request.period.end, laterYears: try await client.laterYears(of: certificates.ranges)
+            usedIn: claim.location.description, from: period.start,
+            to: period.end, laterYears: try await trading.client.laterYears(of: certificates.ranges)
         )
         return RedemptionPreview(
-            certificates: certificates, claim: request.claim, period: request.period, scope: scope)
+            certificates: certificates, claim: claim, period: period, scope: scope)
     }
 }

@@ -25,7 +25,7 @@ package struct TransferRequest: Equatable, Sendable {
 }
 
 /// A checked transfer.
-package struct TransferPreview: Sendable {
+package struct TransferPreview: MovePreview {
     package let certificates: SelectedCertificates
     package let recipient: V1.Account
 
@@ -39,14 +39,14 @@ package struct TransferPreview: Sendable {
     }
 }
 
-extension Trading {
-    package func preview(_ request: TransferRequest) async throws -> TransferPreview {
+extension TransferRequest: MoveRequest {
+    package func preview(_ trading: Trading) async throws -> TransferPreview {
         var invalid = InvalidRequest()
-        let certificates = try await invalid.attempt(request.certificates.field) {
-            try await select(request.certificates, for: .transfer)
+        let certificates = try await invalid.attempt(self.certificates.field) {
+            try await trading.select(self.certificates, for: .transfer)
         }
         let recipient = try await invalid.attempt(.recipient) {
-            try await resolve(request.recipient, allowsOwnAccount: request.allowsOwnAccount)
+            try await trading.resolve(self.recipient, allowsOwnAccount: allowsOwnAccount)
         }
         guard let certificates, let recipient else { throw invalid }
         return TransferPreview(certificates: certificates, recipient: recipient)

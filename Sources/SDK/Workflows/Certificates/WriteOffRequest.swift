@@ -22,7 +22,7 @@ package struct WriteOffRequest: Equatable, Sendable {
 }
 
 /// A checked withdrawal.
-package struct WriteOffPreview: Sendable {
+package struct WriteOffPreview: MovePreview {
     package let certificates: SelectedCertificates
     package let reason: ProtoRetirementReason
 
@@ -36,13 +36,11 @@ package struct WriteOffPreview: Sendable {
     }
 }
 
-extension Trading {
-    package func preview(_ request: WriteOffRequest) async throws -> WriteOffPreview {
-        var invalid = InvalidRequest()
-        let certificates = try await invalid.attempt(request.certificates.field) {
-            try await select(request.certificates, for: .writeOff)
+extension WriteOffRequest: MoveRequest {
+    package func preview(_ trading: Trading) async throws -> WriteOffPreview {
+        let certificates = try await InvalidRequest.checking(self.certificates.field) {
+            try await trading.select(self.certificates, for: .writeOff)
         }
-        guard let certificates else { throw invalid }
-        return WriteOffPreview(certificates: certificates, reason: request.reason)
+        return WriteOffPreview(certificates: certificates, reason: reason)
     }
 }

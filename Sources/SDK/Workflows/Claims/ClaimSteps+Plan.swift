@@ -206,16 +206,11 @@ private struct ClaimPlanner {
     private mutating func addRedemptions(
         of ranges: [DRECRange], location: String, isContribution: Bool
     ) {
-        var pieces: ArraySlice<DRECRange> = lots.map(\.range).intersecting(ranges)[...]
-        while case let batch = Array(
-            Array(pieces.prefix(LedgerLimits.lotsConsumedPerTransaction)).merged.prefix(
-                LedgerLimits.rangesPerAction)), let last = batch.last
-        {
+        for batch in Holdings.portions(of: lots.map(\.range).intersecting(ranges)) {
             redemptions.append(
                 .init(
                     location: location, contribution: isContribution,
                     kilowattHours: batch.kilowattHours, ranges: batch.map(\.description)))
-            pieces = pieces.drop { ($0.series, $0.last) <= (last.series, last.last) }
         }
     }
 }

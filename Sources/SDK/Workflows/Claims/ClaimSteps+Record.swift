@@ -16,9 +16,6 @@ struct ClaimStanding {
     let isKnown: Bool
     /// The restated claims that the ledger still has as current.
     let unreplaced: [Digest]
-
-    /// Whether a proof can show the claim as the current one of all that it restates.
-    var isCurrent: Bool { isKnown && unreplaced.isEmpty }
 }
 
 /// The ledger's record of a claim.

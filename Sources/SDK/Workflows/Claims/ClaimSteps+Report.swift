@@ -65,7 +65,7 @@ extension ClaimSteps {
                     """))
         }
         var content: ReportContent = ReportContent(
-            file: file, redemptions: bound, isRecorded: standing.isCurrent)
+            file: file, redemptions: bound, isRecorded: standing.isKnown)
         let unbound: UInt64 = counted.filter { $0.claim == nil }.flatMap(\.ranges).kilowattHours
         if unbound > 0 {
             content.warnings.append(

@@ -95,7 +95,8 @@ struct SiteList {
         let named: ConsumptionSite = placed(site, isNamed: isNamed)
         untouched.remove(named.identity)
         guard let index = indices[named.identity] else {
-            append(named)
+            indices[named.identity] = sites.count
+            sites.append(named)
             if named.name != site.name {
                 renamed.append(
                     Phrase(
@@ -122,11 +123,6 @@ struct SiteList {
             replacedWattHours += old.rows.wattHours + site.rows.wattHours - joined.rows.wattHours
         }
         sites[index] = joined
-    }
-
-    private mutating func append(_ site: ConsumptionSite) {
-        indices[site.identity] = sites.count
-        sites.append(site)
     }
 }
 

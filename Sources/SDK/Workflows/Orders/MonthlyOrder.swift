@@ -77,7 +77,7 @@ package struct MonthlyOrder: Equatable, Sendable {
     ) async throws -> UInt64 {
         let done: FinishedOperation<Void> = try await Chooser.choosing(for: signer) { chooser in
             try await signer.run(operation, channel: .web) { plan in
-                var trading: Trading = chooser.trading(for: plan)
+                var trading: Trading = .init(signer, chooser, for: plan)
                 let moved: UInt64 = try plan.earlier.movedKilowattHours()
                 guard moved < goal else { return }
                 let lots: [DRECRange] = try await available()
@@ -86,10 +86,10 @@ package struct MonthlyOrder: Equatable, Sendable {
                 trading.stock = lots
                 switch destination {
                 case .redeem(let claim):
-                    plan.add(try await trading.preview(redemption(of: amount, claim, in: month)))
+                    plan.add(try await redemption(of: amount, claim, in: month).preview(trading))
                 case .transfer(let recipient):
                     let request: TransferRequest = .init(.amount(amount, origin), to: recipient)
-                    plan.add(try await trading.preview(request))
+                    plan.add(try await request.preview(trading))
                 }
             }
         }
@@ -101,11 +101,10 @@ extension Trading {
     /// Replaces a recipient's name by its id, which cannot become ambiguous later.
     package func checked(_ order: MonthlyOrder) async throws -> MonthlyOrder {
         guard case .transfer(let recipient) = order.destination else { return order }
-        var (order, invalid) = (order, InvalidRequest())
-        let found = try await invalid.attempt(.recipient) { try await resolve(recipient) }
-        guard let found else { throw invalid }
-        order.destination = .transfer(.account(found.id))
-        return order
+        let found = try await InvalidRequest.checking(.recipient) { try await resolve(recipient) }
+        var checked: MonthlyOrder = order
+        checked.destination = .transfer(.account(found.id))
+        return checked
     }
 
     /// Requests the I-RECs that a reservation has delivered, and that are due.

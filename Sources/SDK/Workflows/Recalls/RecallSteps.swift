@@ -255,3 +255,11 @@ struct RecallSteps: Planner {
                 ? Phrase("The recall is final.") : Phrase("The recall is dismissed."))
     }
 }
+
+extension ProtoRecall {
+    init(_ step: ProtoRecallStep, of recall: V1.Recall) {
+        self.init()
+        self.step = step
+        self.recall = recall.entry.rawValue
+    }
+}

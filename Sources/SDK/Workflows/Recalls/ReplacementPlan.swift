@@ -46,7 +46,8 @@ package struct ReplacementPlan: Sendable {
             }
         }
         guard !debts.isEmpty else { return }
-        let lots: [DRECRange] = try await Self.stock(of: producer, from: devices, client)
+        let lots: [DRECRange] = try await client.get(.replacements(of: producer, from: devices))
+            .holders.flatMap(\.ranges)
         let pools: [PoolID: V1.Project] = try await client.projects(
             lots.map(\.series.project) + debts.map(\.series.project))
         stock = ReplacementStock(
@@ -67,12 +68,6 @@ package struct ReplacementPlan: Sendable {
     package func given(to holder: AccountID? = nil) -> [DRECRange] {
         steps.filter { holder == nil || $0.holder == holder?.rawValue }.flatMap(\.replacements)
             .compactMap { DRECRange($0) }.merged
-    }
-
-    private static func stock(
-        of producer: AccountID, from devices: DeviceRanges?, _ client: NodeClient
-    ) async throws -> [DRECRange] {
-        try await client.get(.replacements(of: producer, from: devices)).holders.flatMap(\.ranges)
     }
 
     /// - Parameter inEscrow: the kWh of paid sales, whose share is kept until they are delivered.

@@ -24,26 +24,18 @@ extension RequestReader {
     }
 }
 
-extension NodeClient {
-    /// The first programme that issues certificates without attestation; nil if there is none.
-    package func irecProgramme() async throws -> V1.Programme? {
-        try await all(.programmes).first { !$0.attested && DueCertificates.issuesByPeriod($0) }
-    }
-}
-
 extension Business {
     /// Adds an owner's declaration, unless the ledger has its answers.
     func declareIfNew(_ action: ProtoDeclare, in plan: Plan) async throws {
-        if action != ProtoDeclare(), try await isNew(action) { plan.add(.declare(action)) }
-    }
-
-    private func isNew(_ action: ProtoDeclare) async throws -> Bool {
+        guard action != ProtoDeclare() else { return }
         let old: ProtoDeclarationValue = try await client.get(.account(account)).declared
         let code: String = old.tradeAccount.isEmpty ? ProtoDeclare.noTradeAccount : old.tradeAccount
-        return ![.unspecified, old.ownAttributes].contains(action.ownAttributes)
+        let isNew: Bool =
+            ![.unspecified, old.ownAttributes].contains(action.ownAttributes)
             || ![.unspecified, old.notTraded].contains(action.notTraded)
             || ![.unspecified, old.creditAddsUp].contains(action.creditAddsUp)
             || !["", code].contains(action.tradeAccount)
+        if isNew { plan.add(.declare(action)) }
     }
 }
 
@@ -84,7 +76,7 @@ package struct FacilitySteps: Planner {
     /// that opened the pool.
     ///
     /// - Parameter start: has the fields that only the command offers.
-    package func open(_ start: ProtoOpenProject = .init(), _ text: @escaping RequestText)
+    package func open(_ start: ProtoOpenProject, _ text: @escaping RequestText)
         async throws -> Summary
     {
         var input: RequestReader = .init(text)
@@ -200,14 +192,12 @@ package struct FacilitySteps: Planner {
         guard let pool else {
             _ = try await plan.tried()
             plan.isLast = false
-            return try await aboutDevices { try await plan.tryAssigning(devices, from: from) }
+            return try await InvalidRequest.checking(.devices) {
+                try await plan.tryAssigning(devices, from: from)
+            }
         }
-        try await aboutDevices { try await plan.assign(devices, to: pool, from: from) }
-    }
-
-    private func aboutDevices(_ work: () async throws -> Void) async throws {
-        var invalid: InvalidRequest = .init()
-        _ = try await invalid.attempt(.devices, work)
-        try invalid.check()
+        try await InvalidRequest.checking(.devices) {
+            try await plan.assign(devices, to: pool, from: from)
+        }
     }
 }

@@ -20,6 +20,15 @@ package struct InvalidRequest: RequestProblem, Equatable, CustomStringConvertibl
         if !problems.isEmpty { throw self }
     }
 
+    /// Runs a look-up, and throws its refusal as the problem of a field.
+    static func checking<Value>(_ field: RequestField, _ lookUp: () async throws -> Value)
+        async throws -> Value
+    {
+        var invalid: InvalidRequest = .init()
+        guard let value = try await invalid.attempt(field, lookUp) else { throw invalid }
+        return value
+    }
+
     /// Runs a look-up, and records its refusal as the problem of a field.
     mutating func attempt<Value>(
         _ field: RequestField, _ lookUp: () async throws -> Value

@@ -200,12 +200,3 @@ package struct Deal: Described {
         }
     }
 }
-
-extension V1.Sale {
-    /// The last second in which the seller cannot cancel.
-    package var sellerBoundUntil: Timestamp {
-        var value: ProtoSaleValue = ProtoSaleValue()
-        (value.payBy, value.paid) = (payBy.rawValue, paid?.rawValue ?? 0)
-        return Timestamp(value.sellerBoundUntil)
-    }
-}

@@ -9,13 +9,8 @@ struct ForwardIRECs {
     /// A buyer has so long to request a MWh, from the end of the month that completed it.
     private static let requestSeconds: UInt64 = 30 * Timestamp.secondsPerDay
 
-    private let reservation: V1.Reservation
-    private let client: NodeClient
-
-    init(_ reservation: V1.Reservation, _ client: NodeClient) {
-        self.reservation = reservation
-        self.client = client
-    }
+    let reservation: V1.Reservation
+    let client: NodeClient
 
     /// Whether each open invoice charges for I-RECs only with numbers of this sale.
     static func areRecorded(in deal: Deal, _ client: NodeClient) async throws -> Bool {

@@ -84,7 +84,7 @@ extension Sales {
 
     /// The account's forward sale that a reservation belongs to.
     ///
-    /// - Throws: ``UnreadableDocument`` while a request that may name it cannot be read.
+    /// - Throws: `UnreadableDocument` while a request that may name it cannot be read.
     package func sale(of reservation: V1.Reservation) async throws -> LogIndex? {
         var later: [V1.DocumentHeader] = []
         try await client.forEach(
@@ -197,7 +197,7 @@ extension Sales {
         terms.lines[0].wattHours = due - deal.invoicedWattHours
         let reservation: V1.Reservation = try await client.get(.reservation(entry))
         if terms.hasIRECs {
-            return try await ForwardIRECs(reservation, client).draft(
+            return try await ForwardIRECs(reservation: reservation, client: client).draft(
                 upTo: terms, after: deal.validInvoices)
         }
         var draft: SaleDocument = .init(terms)

@@ -119,15 +119,8 @@ extension SaleSteps {
     private func answers(in state: ForwardState, declining: Bool) -> [Plan.Candidate] {
         let answered: DeviceRanges = ReservationAnswers.devices(answeredIn: plan.earlier)
         return state.openByOwner.sorted { $0.key < $1.key }.flatMap { owner, devices in
-            Array(devices.removing(answered).devices).batched(
-                upTo: LedgerLimits.devicesPerTransaction
-            ).map { batch in
-                var answer: ProtoAnswerReservation = .init()
-                answer.reservation = state.reservation.entry.rawValue
-                answer.devices = DeviceRanges(batch).messages
-                answer.declined = declining
-                return Plan.Candidate(.answerReservation(answer), by: signer(for: owner))
-            }
+            ReservationAnswers(signer(for: owner)).steps(
+                for: devices.removing(answered), of: state.reservation.entry, declined: declining)
         }
     }
 }

@@ -1,10 +1,9 @@
-import Client
-import Intake
-import Primitives
+package import Intake
+package import Primitives
 
 /// An owner's own ids and serial numbers of devices, which the chain knows by their hashes.
 package struct DeviceNames {
-    typealias Entry = (name: ExternalID, serial: String?)
+    package typealias Entry = (name: ExternalID, serial: String?)
 
     private static let missingKey: ClientFailure = .refused(
         "The devices' names are private. Give --key of their owner, or leave out --devices.")
@@ -26,7 +25,7 @@ package struct DeviceNames {
     }
 
     /// - Throws: if a device's name is hidden from the client.
-    func entries(for devices: some Collection<V1.Device>, _ client: NodeClient) async throws
+    package func entries(for devices: some Collection<V1.Device>, _ client: NodeClient) async throws
         -> [DeviceID: Entry]
     {
         let hidden: Set<AccountID> = .init(

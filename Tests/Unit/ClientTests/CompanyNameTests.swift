@@ -1,5 +1,5 @@
+import Client
 import Testing
-import Workflows
 
 @Suite("Company names")
 struct CompanyNameTests {

@@ -1,4 +1,3 @@
-package import Client
 import Ledger
 package import LedgerSchema
 package import Primitives
@@ -19,7 +18,7 @@ extension Signer {
             guard let number = refusal.repeatedProposal else {
                 throw ClientFailure.refused(refusal)
             }
-            if let reason { plan.add(Administration.comment(on: number, reason).action) }
+            if let reason { plan.add(.comment(on: number, reason)) }
             plan.result = .entry(number)
             return number
         }
@@ -29,19 +28,31 @@ extension Signer {
             events?.all(V1.ProposalChanged.self).contains { $0.status == .open } == true
             || ActionName(action) == .proposeAuthorityChange
         if let reason, isOpen {
-            plan.add(Administration.comment(on: LogIndex(0), reason).action, referringTo: step)
+            plan.add(.comment(on: LogIndex(0), reason), referringTo: step)
         }
         return nil
     }
 }
 
 extension NodeClient {
-    /// The transaction that made the proposal of ``Client/Signer/propose(_:reason:in:)``.
+    /// The transaction that made the proposal of ``Signer/propose(_:reason:in:)``.
     package func proposingReceipt(of done: FinishedOperation<some Any>) async throws
         -> FinalReceipt?
     {
         guard let number = done.number else { return nil }
         if let own = done.receipts.first(where: { $0.index == number }) { return own }
         return try await receipt(ofRepeated: number)
+    }
+}
+
+extension AnyAction {
+    package static func comment(on proposal: LogIndex, _ reason: String, against: Bool = false)
+        -> AnyAction
+    {
+        var action: ProtoCommentOnProposal = .init()
+        action.proposal = proposal.rawValue
+        action.against = against
+        action.reason = reason.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        return .commentOnProposal(action)
     }
 }

@@ -1,4 +1,3 @@
-package import Client
 import Foundation
 package import Primitives
 package import Wire

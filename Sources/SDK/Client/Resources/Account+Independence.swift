@@ -1,4 +1,3 @@
-package import Client
 import Ledger
 import Wire
 
@@ -11,7 +10,7 @@ extension V1.Account {
     }
 
     /// The same for recalls and adverse findings, which an owner cannot prevent by a delegation.
-    func seemsIndependent(of owner: V1.Account) -> Bool {
+    package func seemsIndependent(of owner: V1.Account) -> Bool {
         kind.mayReview && status == .active && id != owner.id && owner.sponsor != id
             && sponsor != owner.id && !delegates.contains(owner.id)
     }

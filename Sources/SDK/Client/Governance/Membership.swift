@@ -1,4 +1,3 @@
-package import Client
 package import LedgerSchema
 package import Primitives
 package import Wire
@@ -57,7 +56,10 @@ package struct Membership: Sendable {
 }
 
 extension V1.AuthorityChange {
-    var seatChanges: [ProtoSeatChange] {
+    /// Whether it has neither taken effect nor failed.
+    package var isOpen: Bool { [.proposed, .approved, .fixed].contains(status) }
+
+    package var seatChanges: [ProtoSeatChange] {
         changes.map { change in
             var value: ProtoSeatChange = .init()
             value.seat = change.seat ?? ""

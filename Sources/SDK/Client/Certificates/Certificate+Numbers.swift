@@ -1,4 +1,3 @@
-package import Client
 import LedgerSchema
 package import Primitives
 

@@ -1,4 +1,3 @@
-package import Client
 import Foundation
 import Ledger
 package import Localization

@@ -1,13 +1,12 @@
-import Client
-import LedgerSchema
-import Primitives
+package import LedgerSchema
+package import Primitives
 import Synchronization
 
 /// Keeps operations that run at the same time from choosing the same D-RECs.
 ///
 /// Within a process they know of each other's choices. Other processes are noticed by a lost race,
 /// after which the choice among equally good D-RECs is left to chance.
-final class Chooser: Sendable {
+package final class Chooser: Sendable {
     private struct Member {
         /// The D-RECs of its plan.
         var chosen: [DRECRange] = []
@@ -30,7 +29,7 @@ final class Chooser: Sendable {
     }
 
     /// - Parameter shown: the D-RECs that an amount takes if they are still available.
-    static func choosing<Value>(
+    package static func choosing<Value>(
         for signer: Signer, preferring shown: [DRECRange] = [],
         _ run: (Chooser) async throws -> Value
     ) async rethrows -> Value {
@@ -45,20 +44,17 @@ final class Chooser: Sendable {
     }
 
     /// Gives up the previous plan's choice. Call it before reading the holdings.
-    func trading(for plan: Plan) -> Trading {
+    package func begin(_ plan: Plan) {
         Self.members.withLock { members in
             let others: [Member] = members[holder, default: [:]].filter { $0.key != id }.map(
                 \.value)
             members[holder, default: [:]][id] = Member(
                 taken: others.flatMap(\.chosen), lostRaces: plan.lostRaces)
         }
-        var trading: Trading = .init(signer.account, signer.client)
-        trading.chooser = self
-        return trading
     }
 
     /// - Parameter stocks: the nearest first; the last one has all available D-RECs.
-    func choose(
+    package func choose(
         _ amount: UInt64, from stocks: [[DRECRange]], for purpose: CertificateChoice.Purpose
     )
         -> ChosenRanges
@@ -85,13 +81,14 @@ final class Chooser: Sendable {
 }
 
 /// The D-RECs that an amount takes.
-struct ChosenRanges {
+package struct ChosenRanges {
     /// Ascending.
-    private(set) var ranges: [DRECRange]
+    package private(set) var ranges: [DRECRange]
     /// The MWh of which only a part is taken.
-    private(set) var broken: DRECRange?
+    package private(set) var broken: DRECRange?
 
-    init(_ amount: UInt64, from stock: [DRECRange], for purpose: CertificateChoice.Purpose) {
+    package init(_ amount: UInt64, from stock: [DRECRange], for purpose: CertificateChoice.Purpose)
+    {
         let choice: CertificateChoice = .init(amount, from: stock, for: purpose)
         ranges = choice.ranges
         broken = choice.broken
@@ -107,7 +104,7 @@ struct ChosenRanges {
 
     /// Takes one of several equally good choices: of the same vintage, with as many whole MWh, and
     /// without breaking another.
-    mutating func vary(
+    package mutating func vary(
         in stock: [DRECRange], among count: Int, using dice: inout some RandomNumberGenerator
     ) {
         guard let vintage = ranges.map(\.series.vintage).max() else { return }

@@ -1,4 +1,3 @@
-import Client
 import Foundation
 package import Localization
 package import Primitives

@@ -1,4 +1,3 @@
-package import Client
 package import Ledger
 package import LedgerSchema
 package import Primitives
@@ -82,13 +81,5 @@ package struct RecallCase: Sendable {
         return sums.values.sorted {
             ($1.kilowattHours, $0.account) < ($0.kilowattHours, $1.account)
         }
-    }
-}
-
-extension ProtoRecall {
-    init(_ step: ProtoRecallStep, of recall: V1.Recall) {
-        self.init()
-        self.step = step
-        self.recall = recall.entry.rawValue
     }
 }

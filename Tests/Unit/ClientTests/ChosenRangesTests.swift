@@ -1,9 +1,8 @@
+import Client
 import LedgerSchema
 import Mutations
 import Primitives
 import Testing
-
-@testable import Workflows
 
 @Suite("Choosing again after a lost race")
 struct ChosenRangesTests {
