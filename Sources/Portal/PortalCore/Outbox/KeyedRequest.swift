@@ -1,5 +1,6 @@
 import Client
 import Foundation
+import GRDB
 import Ledger
 import Localization
 import Primitives
@@ -57,6 +58,9 @@ struct KeyedRequest: OperationStore {
                     try await outbox.note(late: transaction, of: row)
                 }
                 throw interrupted(row, by: failure, mustGoOn: wasPromised || isPartlyDone)
+            } catch let error as DatabaseError where wasPromised || isPartlyDone {
+                // A full disk is no refusal, so work that has begun is resumed later.
+                throw error
             } catch let error where !(error is CancellationError || error is OperationJournal.Stale)
             {
                 outbox.forgetWork(of: row)
