@@ -140,8 +140,8 @@ struct EncodingTests {
                 #expect(general == byHand)
             } else {
                 refusedCount += 1
-                // What only the general decoder reads is no trade, part of an operation, or beyond 32
-                // bits somewhere.
+                // What only the general decoder reads is no trade, part of an operation, or beyond
+                // 32 bits somewhere.
                 if let general, case .trade = general.action {
                     #expect(
                         general.channel.rawValue < 0 || general.hasGroup || general.hasRound

@@ -5,7 +5,7 @@ import Primitives
 import Store
 import Wire
 
-/// The search for an invoice number. Each message is read once, and then stays in the store's index.
+/// The search for an invoice number. Each message is read once, and stays in the store's index.
 extension DocumentVault {
     private typealias Indexed = DocumentStore.IndexedMessage
 

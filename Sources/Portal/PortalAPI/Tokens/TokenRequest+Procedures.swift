@@ -43,6 +43,10 @@ extension TokenRequest {
         return ResultResponse(json: CanonicalJSON((deals, page.next), as: Self.salesFields))
     }
 
+    func sale() async throws -> ResultResponse {
+        ResultResponse(json: CanonicalJSON(try await business(.trading).sales.report(number)))
+    }
+
     static let salesFields: Fields<(items: [Deal], next: String?)> = .init("OwnSalePage") {
         Field("items", .list(.record(Deal.fields))) { $0.items }
         Field("next", .optional(.text), "The next page's cursor.") { $0.next }

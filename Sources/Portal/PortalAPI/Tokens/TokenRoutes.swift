@@ -81,10 +81,7 @@ struct TokenRoutes: Sendable {
         route(.post, "\(acting)/accounts") { try await $0.registerAccount() }
         direct(.post, "\(acting)/attestations") { try await $0.attest().response }
         route(.get, "\(acting)/sales") { try await $0.sales() }
-        route(.get, "\(acting)/sales/{id}") {
-            ResultResponse(
-                json: CanonicalJSON(try await $0.business(.trading).sales.report($0.number)))
-        }
+        route(.get, "\(acting)/sales/{id}") { try await $0.sale() }
         route(.get, "\(acting)/registry-tasks") { try await $0.registryTasks() }
         direct(.get, "\(acting)/registry-files/{id}") { try await $0.registryFiles() }
         route(.get, "\(acting)/earnings") {

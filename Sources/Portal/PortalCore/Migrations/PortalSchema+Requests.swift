@@ -11,7 +11,8 @@ extension PortalSchema {
         """
         CREATE TABLE late_transaction (
             id BLOB NOT NULL UNIQUE, name BLOB NOT NULL, roles INTEGER NOT NULL,
-            log_size INTEGER NOT NULL, FOREIGN KEY (name, roles) REFERENCES request ON DELETE CASCADE
+            log_size INTEGER NOT NULL,
+            FOREIGN KEY (name, roles) REFERENCES request ON DELETE CASCADE
         ) STRICT
         """,
         "CREATE INDEX late_transaction_by_request ON late_transaction (name, roles)",

@@ -8,7 +8,7 @@ import Wire
 
 /// The way of one request through the ``Outbox``.
 struct KeyedRequest: OperationStore {
-    /// The request was refused or finished while its resumption waited, or its sender's access ended.
+    /// The request ended while its resumption waited, or its sender has lost access.
     struct Ended: Error {}
 
     let outbox: Outbox

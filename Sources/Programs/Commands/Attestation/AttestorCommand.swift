@@ -148,7 +148,8 @@ struct AttestorCommand: AsyncParsableCommand {
                 action.policy = try await signing.client.policy(at: .maximum)
                 plan.consequences = Phrase(
                     verbatim: "The bond of every attestor changes from "
-                        + "\(action.policy.attestorBond.millionth) to \(amount.micro.millionth) EDM."
+                        + "\(action.policy.attestorBond.millionth) "
+                        + "to \(amount.micro.millionth) EDM."
                 )
                 action.policy.attestorBond = amount.micro
                 plan.add(.setRoutePolicy(action))

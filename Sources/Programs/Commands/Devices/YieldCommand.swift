@@ -45,8 +45,9 @@ struct YieldCommand: AsyncParsableCommand {
                 if preview.discardsMonthFactors {
                     plan.consequences = Phrase(
                         verbatim:
-                            "drec: this discards the month factors of \(country). To keep them, set the "
-                            + "yield again with --month-factors-ppm; drec yield list --json has them."
+                            "drec: this discards the month factors of \(country). "
+                            + "To keep them, set the yield again with --month-factors-ppm; "
+                            + "drec yield list --json has them."
                     )
                 }
                 plan.add(preview.action)

@@ -7,8 +7,8 @@ import Synchronization
 final class Invocation: Sendable {
     @TaskLocal static var current: Invocation?
 
-    /// A signal handler may not allocate, so its message is ready before it is installed.
-    private nonisolated(unsafe) static var lastWords: UnsafeMutablePointer<CChar>?
+    /// The address of a signal handler's message. It is made first, as a handler may not allocate.
+    private static let lastWords: Atomic<UInt> = .init(0)
 
     /// Stands in for `--idempotency-key`.
     let randomKey: String = OperationRequest.randomKey()
@@ -50,10 +50,13 @@ final class Invocation: Sendable {
     }
 
     private static func printAtSignals(_ message: String) {
-        lastWords = strdup(message)
+        lastWords.store(UInt(bitPattern: strdup(message)), ordering: .releasing)
         for number in [SIGTERM, SIGINT, SIGHUP] {
             let previous: sig_t? = signal(number) { number in
-                if let text = Invocation.lastWords { _ = write(2, text, strlen(text)) }
+                let address: UInt = Invocation.lastWords.load(ordering: .acquiring)
+                if let text = UnsafePointer<CChar>(bitPattern: address) {
+                    _ = write(2, text, strlen(text))
+                }
                 signal(number, SIG_DFL)
                 raise(number)
                 // A container's first process does not end by its own signal.

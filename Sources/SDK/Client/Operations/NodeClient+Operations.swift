@@ -48,7 +48,7 @@ private final class FoundReceipts: Sendable {
 
 extension NodeClient {
     func state(ofOperation id: [UInt8], key: PublicKey) async throws -> V1.OperationState {
-        try await get(Resource("/v1/keys/\(key.hex)/operations/\(id.hex)"))
+        try await get(.operation(id, of: key))
     }
 
     package func receipt(of entry: LogIndex) async throws -> FinalReceipt {

@@ -27,7 +27,7 @@ extension Plan {
         }
     }
 
-    /// Each dry run repeats the steps before the new ones, so a round ends after this many refusals.
+    /// Each dry run repeats the earlier steps, so a round ends after this many refusals.
     private static let refusalsPerRound: Int = 16
 
     /// The actions of this operation's earlier rounds, in order.

@@ -8,7 +8,7 @@ package import Wire
 
 /// One round of an operation: steps that apply together or not at all.
 ///
-/// A procedure reads the ledger and fills it. Nothing is uploaded or signed until the runner has it.
+/// A procedure reads the ledger and fills it. Only the runner uploads and signs.
 package final class Plan: Sendable {
     /// A step of this round.
     package struct Step: Equatable, Sendable {

@@ -44,6 +44,12 @@ extension Resource<V1.Key> {
     package static func key(_ key: PublicKey) -> Self { Self("/v1/keys/\(key)") }
 }
 
+extension Resource<V1.OperationState> {
+    static func operation(_ id: [UInt8], of key: PublicKey) -> Self {
+        Self("/v1/keys/\(key)/operations/\(id.hex)")
+    }
+}
+
 extension Resource<V1.Balance> {
     package static func balance(of id: AccountID) -> Self {
         Self(AccountRecord.list.path(id, "balance"))

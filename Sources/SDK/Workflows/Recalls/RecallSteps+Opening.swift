@@ -32,12 +32,8 @@ extension RecallSteps {
         plan.require(unchanged: .documents(of: account))
         let begun: RecallCase? = try await openCase(about: readings, of: producer.id)
         readings.document = begun?.first.document
-        if let document = readings.document, let second,
-            try await !business.header(document).readers.contains(second)
-        {
-            throw InvalidRequest([
-                .to: Phrase("This recall is open with other readers. Withdraw it first.")
-            ])
+        if let document = readings.document, let second {
+            try await requireReader(second, of: document)
         }
         let named: [DRECRange] = (begun?.recalls.flatMap(\.ranges) ?? []).merged
         let missing: [DRECRange] = try await client.get(.recallPlan(readings)).ranges
@@ -70,6 +66,13 @@ extension RecallSteps {
                 The recall of {amount} kWh is open. Nothing is recalled until a second reviewer \
                 confirms it.
                 """, ["amount": named.kilowattHours + missing.kilowattHours]))
+    }
+
+    private func requireReader(_ reviewer: AccountID, of document: LogIndex) async throws {
+        guard try await !business.header(document).readers.contains(reviewer) else { return }
+        throw InvalidRequest([
+            .to: Phrase("This recall is open with other readers. Withdraw it first.")
+        ])
     }
 
     private static func opening(

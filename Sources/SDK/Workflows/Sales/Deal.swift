@@ -113,7 +113,8 @@ package struct Deal: Described {
     package var isForward: Bool { terms?.reservation != nil }
     package var isNegotiating: Bool { stage == .requested || stage == .countered }
 
-    /// Under rules 10 an agreement can stop after withdrawing the request, so the offer outlasts that.
+    /// Under rules 10 an agreement can stop after withdrawing the request, so the offer
+    /// outlasts that.
     package var counterOffer: SaleTerms? {
         guard stage == .countered || stage == .withdrawn, answer?.type == .counter,
             let offer = answer.flatMap({ $0.sale.terms }),
