@@ -145,7 +145,7 @@ class FleetTests(PortalNetwork):
         self.assertEqual(states(), ["active"] * 3)
         # West has a later reading.
         status, _, page = close(east, west, sure="yes", end="2023-01-01")
-        self.assertEqual((status, states()), (422, ["closed", "active", "active"]))
-        self.assertIn("1 device was closed", page)
-        self.assertIn("1 device was closed", close(east, west, sure="yes")[2])
+        self.assertEqual((status, states()), (422, ["active"] * 3))
+        self.assertIn("(refusal ", page)
+        self.assertIn("2 devices were closed", close(east, west, sure="yes")[2])
         self.assertEqual(states(), ["closed", "closed", "active"])

@@ -132,7 +132,7 @@ class ListTests(RunningNetwork):
                         "waitingWattHours", "grade", "recall", "replacedBy", "panelWatts",
                         "approvedWatts", "pausedByRecall", "formerReviewer", "declaration", "allowanceWattHours",
                         "facilities", "approvalEndedByEntry", "formerSponsor", "sponsorChanged", "earlierCoverage",
-                        "earlierReview", "refills")
+                        "earlierReview", "refills", "group", "round", "conditions", "refersBack")
             empty |= {column: "" for column in optional if column in rows[0]}
             for row, item in zip(rows[1:], items):
                 self.assertEqual(

@@ -38,7 +38,7 @@ struct ConditionTests {
         var subjects: [String: Subject] = [
             "request": (.thread, request), "terms": (.thread, terms), "page": (.thread, page),
             "developer": (.documents, 3), "buyer": (.documents, 5),
-            "reservation": (.reservation, asked.index.rawValue), "device": (.device, 2),
+            "reservation": (.reservation, asked.index.rawValue), "device": (.device, 1),
         ]
         func expect(_ action: Action, by party: Party, outdates names: Set<String>) throws {
             let entry = try ledger.perform(action, by: party)
@@ -68,7 +68,7 @@ struct ConditionTests {
             Reserving.change(asked) { $0.release = [Reserving.range(1...1)] }, by: .buyer,
             outdates: ["reservation"])
         try expect(RefusalExamples.profile(), by: .developer, outdates: [])
-        try expect(.commitProfile(.with { $0.device = 2 }), by: .developer, outdates: ["device"])
+        try expect(.commitProfile(.with { $0.device = 1 }), by: .developer, outdates: ["device"])
         try ledger.seal()
     }
 

@@ -23,12 +23,16 @@ extension TestMember {
     }
 }
 
-/// Ends its task just before a transaction is sent.
-private struct Kill: TransactionJournal, Error {
-    func nonceChoice() -> NonceChoice { .next }
-    func record(_ transactions: [SignedBytes]) throws { throw self }
-    func noteDecided(_ transactions: [Digest]) {}
-    func discard(_ transaction: SignedBytes) {}
+/// A key that ends its task when it is to sign a transaction.
+private struct Kill: AccountKey, Error {
+    let key: SigningKey
+
+    var publicKey: PublicKey { key.publicKey }
+
+    func signature(_ tag: HashTag, _ payload: [UInt8]) throws -> Signature {
+        guard tag.prefix != HashTag.transaction.prefix else { throw self }
+        return key.sign(tag, payload)
+    }
 }
 
 /// Partners' databases.
@@ -108,10 +112,12 @@ extension RoutineTests {
             #expect(try await member.store.state(ofSource: "refused") == PartnerSource.State())
 
             try member.write(TestMember.table(member.ago(1), kilowattHours: 30), to: "killed")
+            let own = try member.signer(.owner)
+            let killed = Signer(
+                client: own.client, account: own.account, keys: [Kill(key: try own.storableKey())],
+                path: own.path)
             await #expect(throws: Kill.self) {
-                try await Signer.$journal.withValue(Kill()) {
-                    try await member.addDatabase("killed", of: .owner)
-                }
+                try await member.addDatabase("killed", of: .owner, by: killed)
             }
             let source = try #require(try member.databases.load().first)
             let key = try #require(await member.context.keys.open(source)).publicKey
