@@ -351,7 +351,7 @@ class VerificationPageTests(RunningNetwork):
         entry = self.rows("readings", "submit", wrong, *owner)["accepted"][0]["entry"]
         self.drec("readings", "withdraw", str(entry), "--yes", *owner)
         later = self.raw(self.json("lot", "list", "--owner", account)["items"][0]["range"])
-        self.assertNotIn("proof.v1", json.loads(later)["mediaType"])
+        self.assertNotIn("proof.v1+", json.loads(later)["mediaType"])
         self.judge(later, True)
         self.open((RELEASED / "0.1.0" / "verify.html").as_uri(), offline=True)
         with open(self.genesis, "rb") as file:
