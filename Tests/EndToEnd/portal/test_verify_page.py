@@ -349,15 +349,17 @@ class VerificationPageTests(RunningNetwork):
         self.device(owner, "WRONG")
         wrong = self.write("wrong.csv", "device,start,end,wh\nWRONG,2022-06-01,2022-06-02,3000\n")
         entry = self.rows("readings", "submit", wrong, *owner)["accepted"][0]["entry"]
+        issued = self.json("lot", "list", "--owner", account)["items"][0]["range"]
+        earlier = self.raw(issued)
         self.drec("readings", "withdraw", str(entry), "--yes", *owner)
-        later = self.raw(self.json("lot", "list", "--owner", account)["items"][0]["range"])
+        later = self.raw(issued)
         self.assertNotIn("proof.v1+", json.loads(later)["mediaType"])
         self.judge(later, True)
         self.open((RELEASED / "0.1.0" / "verify.html").as_uri(), offline=True)
         with open(self.genesis, "rb") as file:
             first = self.choose(later, file.read())["steps"][0]
         self.assertEqual((first["step"], first["verdict"]), ("format", "fails"))
-        self.assertTrue(self.choose(self.valid, name="first.json")["holds"])
+        self.assertTrue(self.choose(earlier, name="first.json")["holds"])
 
     def test_changed_files_are_refused(self):
         chance = random.Random(SEED)
