@@ -170,14 +170,16 @@ class ProofFileTests(ProofNetwork):
             raw = self.raw(id, *more)
             statement = self.agree(raw, True, more)["statement"]
             countries = [project["country"] for project in statement["projects"]]
-            return json.loads(raw)["mediaType"][-6], statement["depth"], countries
+            return int(re.search(r"\.v(\d+)\+", json.loads(raw)["mediaType"])[1]), statement["depth"], countries
 
+        # A redemption is a round of an operation, and every format that knows those has the country.
         redemption = f"#{self.redemption}"
-        self.assertEqual(proved(redemption), ("6", "readings", ["KEN"]))
-        self.assertEqual(proved(redemption, "--no-country"), ("1", "readings", []))
-        self.assertEqual(proved("DREC101-2022-1..7"), ("1", "readings", []))
-        self.assertEqual(proved("DREC101-2022-1..7", "--country"), ("6", "readings", ["KEN"]))
-        self.assertEqual(proved("DREC101-2022-1..11", "--depth", "issuance"), ("6", "issuance", ["KEN"]))
+        self.assertEqual(proved(redemption), (11, "readings", ["KEN"]))
+        self.assertEqual(proved(redemption, "--no-country"), (11, "readings", ["KEN"]))
+        unmoved = "DREC101-2023-1..4"
+        self.assertEqual(proved(unmoved), (1, "readings", []))
+        self.assertEqual(proved(unmoved, "--country"), (6, "readings", ["KEN"]))
+        self.assertEqual(proved(unmoved, "--depth", "issuance"), (6, "issuance", ["KEN"]))
         self.drec("verify", self.proof(redemption, "--depth", "holdings"), "--genesis", self.genesis, says=(
             "P101 is in KEN", "2 kWh  redeemed", "shows only the present state", "no other range has the same energy"))
         self.drec("provenance", "A1", "--proof", self.path("none.json"), "--country", code=USAGE, says="only to D-RECs")
