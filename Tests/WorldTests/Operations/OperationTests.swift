@@ -16,32 +16,49 @@ struct OperationTests {
         ("A2 page-publish", "A2 page-publish"),
     ]
 
+    /// Procedures of two steps that go wrong without groups if the line breaks between them.
+    private static let knownInterruptions = ["A4 sale-dispute", "A2 document-send"]
+
     @Test func `every procedure ends as some order of undisturbed runs does`() async throws {
         let race = Race(try await Scene())
         let samples = race.scene.subjects.flatMap { subject in subject.map { ($0, subject) } }
         let covered = samples.compactMap { Call($0.0, [:]).procedure }
         #expect(Set(Procedure.allCases).subtracting(covered) == [])
-        let usual = TestTier.sample(1...UInt64(samples.count), quickStep: 4)
+        let usual = TestTier.sample(1...UInt64(samples.count), quickStep: 6)
         for seed in try WorldTests.seeds(or: usual) {
             var dice = SmallRandom(seed: seed)
             let (sample, subject) = samples[Int(seed % UInt64(samples.count))]
             let rival = subject[Int(dice.below(UInt64(subject.count)))]
+            let breaks = [Race.fault(&dice), Race.fault(&dice)]
             do {
-                let faults = try await race.faults(rival, sample, seed: dice.next())
+                let faults = try await race.faults(rival, sample, breaks: breaks)
                 #expect(faults == [], "seed \(seed)")
             } catch let error as WorldError {
                 Issue.record(error, "seed \(seed)")
             }
         }
-        for starts in Self.knownRaces {
-            let lines = samples.map(\.0)
-            let first = try #require(lines.first { $0.hasPrefix(starts.0) })
-            let second = try #require(lines.first { $0.hasPrefix(starts.1) })
-            race.hidesOperations = true
-            let without = try await race.faults(first, second, seed: nil)
-            #expect(without.contains { $0.contains("no order") }, "\(starts)")
-            race.hidesOperations = false
-            #expect(try await race.faults(first, second, seed: nil) == [])
+        // Chosen seeds run in several processes, which need not all repeat the rest.
+        guard try WorldTests.seeds(or: []).isEmpty else { return }
+        for (first, second) in Self.knownRaces {
+            try await expectNeedOfOperations(first, second, nil, race)
         }
+        let cut = FaultyLine.Break(after: 1, countsOnlySubmissions: true, losesOnlyResponse: false)
+        for start in Self.knownInterruptions {
+            try await expectNeedOfOperations("A3 account-veto", start, cut, race)
+        }
+    }
+
+    /// Shows that the property can fail: it does when clients send single transactions.
+    private func expectNeedOfOperations(
+        _ firstStart: String, _ secondStart: String, _ cut: FaultyLine.Break?, _ race: Race
+    ) async throws {
+        let lines = race.scene.subjects.joined()
+        let first = try #require(lines.first { $0.hasPrefix(firstStart) })
+        let second = try #require(lines.first { $0.hasPrefix(secondStart) })
+        race.hidesOperations = true
+        let without = try await race.faults(first, second, breaks: [nil, cut])
+        #expect(without.contains { $0.contains("no order") }, "\(first), \(second)")
+        race.hidesOperations = false
+        #expect(try await race.faults(first, second, breaks: [nil, cut]) == [])
     }
 }

@@ -16,14 +16,14 @@ final class Race {
 
     init(_ scene: Scene) { self.scene = scene }
 
-    /// - Parameter seed: decides where the lines break; nil if they hold.
+    /// - Parameter breaks: of the two lines; nil for one that holds.
     /// - Returns: the broken properties.
-    func faults(_ first: String, _ second: String, seed: UInt64?) async throws -> [String] {
+    func faults(_ first: String, _ second: String, breaks: [FaultyLine.Break?]) async throws
+        -> [String]
+    {
         let calls = [first, second].enumerated().map { place, line in
             Call(line, scene.names.merging(["n": "\(place + 1)", "spare": "\(place + 6)"]) { $1 })
         }
-        var dice = SmallRandom(seed: seed ?? 0)
-        let breaks = calls.map { _ in seed == nil ? nil : Self.fault(&dice) }
         var faults: [String] = []
         let (answers, ending) = try await scene.copy { copy in
             let answers = try await run(calls, breaks, on: copy)
@@ -43,7 +43,7 @@ final class Race {
         return faults.map { "\(calls), \(breaks): \($0)" }
     }
 
-    private static func fault(_ dice: inout SmallRandom) -> FaultyLine.Break? {
+    static func fault(_ dice: inout SmallRandom) -> FaultyLine.Break? {
         let countsOnlySubmissions = dice.below(3) > 0
         let fault = FaultyLine.Break(
             after: Int(countsOnlySubmissions ? dice.below(3) / 2 : dice.below(24)),
