@@ -283,6 +283,8 @@ class ClaimHoldingsTests(ClaimNetwork):
         self.redeem_until_killed(self.network)
         self.network.start()
         self.assertEqual(len(self.redemptions()), len(plan["redemptions"]))
+        # The kill can come before the claim's copy is stored.
+        self.drec(*self.redeeming, says="Nothing is left")
         self.refused(*self.redeeming, code=0, says="Nothing is left")
         self.assertEqual(serials(self.redemptions()), serials(plan["redemptions"]))
         self.assertEqual(sum(one["kilowattHours"] for one in self.redemptions()), 5436)

@@ -40,8 +40,10 @@ class RecordedClaimTests(ClaimNetwork):
         statement, page = self.statement()
         sources = self.get(f"/v1/drecs/{series}-1..3/provenance")["sources"]
         self.assertHas(statement, boundClaim=report["claim"], claimIds=[one["claimId"] for one in sources])
-        for text in (report["claim"], *statement["claimIds"]):
-            self.assertIn(text, page)
+        self.assertIn(report["claim"], page)
+        history = self.network.get(f"/redemptions/{statement['entry']}/history")[1].decode()
+        for text in statement["claimIds"]:
+            self.assertIn(text, history)
 
         self.redeem_by_hand(f"{series}-4")
         self.refused("claim", "report", self.directory, code=0, says="1 kWh that you redeemed for this period")

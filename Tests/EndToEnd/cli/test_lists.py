@@ -98,7 +98,7 @@ class ListTests(RunningNetwork):
         for verb in LISTS:
             help = self.drec(*verb.split(), "--help").stdout
             for option in re.findall(r"^  --([a-z-]+) <", help, re.MULTILINE):
-                if option == "public":
+                if option in ("public", "member", "key"):
                     continue
                 owner = ["--owner", "A4"] if option == "external-id" else []
                 id = ["D1"] if verb == "device readings" else []

@@ -95,9 +95,9 @@ class VerifiedFileTests(ProofNetwork):
         self.assertTrue(self.agree(page, True)["inPage"])
         for language in "es", "fr":
             self.agree(self.statement(redeemed, language), True)
-        self.agree(page.replace(b"proof.v6", b"proof.v1", 1), False)
-        self.agree(page.replace(b"proof.v6", b"proof.v5"), False)
-        self.agree(page.replace(b"proof.v6", b"proof.v99"), False)
+        self.agree(page.replace(b"proof.v11", b"proof.v1", 1), False)
+        self.agree(page.replace(b"proof.v11", b"proof.v5"), False)
+        self.agree(page.replace(b"proof.v11", b"proof.v99"), False)
         # The registry retires one that is on offer, and one that was not.
         offer = sell(eacs + "3..4")
         self.drec("registry", "retired", eacs + "2..3", "--id", "R-2", *on_a_day)

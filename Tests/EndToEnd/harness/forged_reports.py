@@ -84,7 +84,7 @@ def in_bytes(change: Callable[[bytes], bytes]) -> Callable[[str], str]:
 
 
 def proof_damages(proof: dict) -> Iterator[tuple[str, str, Any]]:
-    """For each member of a proof of version 8: the step that must find its damage, its path, and the change."""
+    """For each member of a report's proof: the step that must find its damage, its path, and the change."""
     flip = in_bytes(lambda raw: raw[:-1] + bytes([raw[-1] ^ 1]))
     yield "format", "mediaType", "application/vnd.drec.proof.v7+json"
     yield "format", "subject.depth", "origins"
@@ -106,7 +106,8 @@ def proof_damages(proof: dict) -> Iterator[tuple[str, str, Any]]:
     yield "lineage", "subject.id", lambda text: text + ",999"
     yield from (("log", f"entries.0.{name}", flip) for name in ("body", "signatures", "receipt", "inclusion"))
     yield "log", "entries.0.index", lambda index: index - 1
-    yield "lineage", "entries", lambda entries: entries[:-1]
+    # Only the redemption, which is a round, needs version 11.
+    yield "log", "entries", lambda entries: entries[:-1]
     yield "energy", "entries", lambda entries: entries[1:]
     yield "energy", "reads.0.entry", lambda index: index - 1
     for change in (lambda reads: reads[1:], lambda reads: reads[::-1], lambda reads: reads + reads[-1:]):
