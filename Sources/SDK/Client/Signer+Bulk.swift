@@ -128,7 +128,7 @@ extension Signer {
         } catch is NonceTaken {
             return nil
         } catch {
-            guard await cameTooSoon(one.action, error) else { throw error }
+            guard try await cameTooSoon(one.action, error) else { throw error }
             return nil
         }
         return try FinalReceipt(answer, isMinimal: isMinimal)

@@ -133,7 +133,7 @@ package struct Signer: Sendable {
                 // of nonces that may still come.
                 gap = UInt64.random(in: 0..<(8 << UInt64(min(tries, 5))))
             } catch {
-                guard !hasWaited, await cameTooSoon(action, error) else { throw error }
+                guard !hasWaited, try await cameTooSoon(action, error) else { throw error }
                 hasWaited = true
                 try await Task.sleep(for: .seconds(1))
             }

@@ -9,11 +9,14 @@ extension Signer {
     private static let clockTolerance: UInt64 = 30
 
     /// Whether an action without a date was refused because its device has only just changed.
-    func cameTooSoon(_ action: ProtoTransactionBody.OneOf_Action, _ error: any Error) async -> Bool
+    ///
+    /// - Throws: if the node cannot be asked, since the refusal may not be the last word.
+    func cameTooSoon(_ action: ProtoTransactionBody.OneOf_Action, _ error: any Error) async throws
+        -> Bool
     {
         guard case ClientFailure.refused(let reason) = error, reason.code == .effectiveDateInvalid,
             let device = action.deviceChangedNow,
-            let latest = try? await client.first(.revisions(of: device))
+            let latest = try await client.first(.revisions(of: device))
         else { return false }
         let changed: UInt64 = latest.effective.rawValue
         let now: UInt64 = client.clock.seconds

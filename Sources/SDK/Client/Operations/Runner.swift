@@ -215,7 +215,7 @@ struct Runner<Value> {
         let isSame: Bool = plan.hasSameSteps(as: refused.plan)
         if isSame, refused.isRepeated { throw failure }
         for step in plan.steps where isSame {
-            guard await signer.cameTooSoon(step.action, failure) else { continue }
+            guard try await signer.cameTooSoon(step.action, failure) else { continue }
             return try await Task.sleep(for: .seconds(1))
         }
         if position.state.entries == refused.entries { throw failure }
