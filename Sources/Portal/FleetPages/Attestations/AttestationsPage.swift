@@ -33,7 +33,6 @@ struct AttestationsPage: VisitorPage {
             let entries = try await client.evidenceToIssue(of: visitor.account).attested
             try await set.issue(entries, channel: .web) { entry, result in
                 tally.add(entry, result)
-                if case .refused = result { set.leaveUnfinished() }
             }
         }
         return try await list(FormValues(), notice: earlier == nil ? tally.issued : .doneBefore)

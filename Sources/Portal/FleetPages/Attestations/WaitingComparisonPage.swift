@@ -55,7 +55,6 @@ struct WaitingComparisonPage: VisitorPage {
             let earlier: [FinalReceipt]? = try await signer.run(set: request) { set in
                 try await set.attest(entries, channel: .web) { verification, result in
                     tally.add(verification.entry, result)
-                    if case .refused = result { set.leaveUnfinished() }
                 }
             }
             guard earlier == nil else { return try await page(values, notice: .doneBefore) }

@@ -49,7 +49,6 @@ extension OperationCommand {
                 case .done(let receipt): results.receipts.append(receipt)
                 case .refused(let reason):
                     if let number = reason.repeatedProposal { return repeated.append(number) }
-                    set.leaveUnfinished()
                     results.refusals.append((index, reason))
                 }
             }

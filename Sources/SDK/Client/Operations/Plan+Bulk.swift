@@ -27,6 +27,13 @@ extension Plan {
         }
     }
 
+    /// How ``DoubleCountingGuard`` checks the steps that are sifted.
+    enum Guarding {
+        case off
+        case throwingDoubts
+        case refusingDoubts
+    }
+
     /// Each dry run repeats the earlier steps, so a round ends after this many refusals.
     private static let refusalsPerRound: Int = 16
 
@@ -59,15 +66,8 @@ extension Plan {
     package func add(
         whereAccepted candidates: [Candidate], refused: (Int, FailureReason) -> Void
     ) async throws {
-        let check: DoubleCountingGuard = .init(signer: signer, genesis: try await signer.genesis())
-        _ = try await add(sifting: candidates[...], as: \.self) { step in
-            do {
-                try await check.check([step.submission])
-                return nil
-            } catch ClientFailure.refused(let reason) {
-                return reason
-            }
-        } refused: { index, _, reason in
+        _ = try await add(sifting: candidates[...], as: \.self, guarding: .throwingDoubts) {
+            index, _, reason in
             refused(index, reason)
             return nil
         }
@@ -75,13 +75,11 @@ extension Plan {
 
     /// Adds the steps that the ledger would accept, until the plan is full.
     ///
-    /// - Parameters:
-    ///   - objection: a reason of the client's against a step. It precedes the ledger's.
-    ///   - refused: gets a refused item and its index. It returns what is to be tried in its place.
+    /// - Parameter refused: gets a refused item and its index. It returns what is to be tried in
+    ///   its place.
     /// - Returns: the items whose steps were added, and those that must wait for a later round.
     func add<Item>(
-        sifting items: ArraySlice<Item>, as candidate: (Item) -> Candidate,
-        objection: (Content) async throws -> FailureReason?,
+        sifting items: ArraySlice<Item>, as candidate: (Item) -> Candidate, guarding: Guarding,
         refused: (Int, Item, FailureReason) throws -> Item?
     ) async throws -> (added: [Item], waiting: ArraySlice<Item>) {
         var added: [Item] = []
@@ -90,7 +88,7 @@ extension Plan {
         while !isFull, !open.isEmpty, refusals < Self.refusalsPerRound {
             let start: Int = steps.count
             guard append(fitting: open.prefix(width), as: candidate) > 0 else { break }
-            let refusal: (Int, FailureReason)? = try await firstRefusal(from: start, objection)
+            let refusal: (Int, FailureReason)? = try await firstRefusal(from: start, guarding)
             if let (position, _) = refusal { removeSteps(from: position) }
             let accepted: Int = steps.count - start
             added += open.prefix(accepted)
@@ -156,14 +154,22 @@ extension Plan {
         return position.flatMap { steps.indices.contains($0) ? $0 : nil }
     }
 
-    private func firstRefusal(
-        from start: Int, _ objection: (Content) async throws -> FailureReason?
-    ) async throws -> (Int, FailureReason)? {
+    /// The guard's objection to a step precedes the ledger's.
+    private func firstRefusal(from start: Int, _ guarding: Guarding) async throws
+        -> (Int, FailureReason)?
+    {
         let first: (Int, FailureReason)? = try await firstRefusal()
         if let (position, reason) = first, position < start { throw ClientFailure.refused(reason) }
+        guard guarding != .off else { return first }
+        let check: DoubleCountingGuard = .init(signer: signer, genesis: try await signer.genesis())
         let all: [Content] = steps
         for position in start...(first?.0 ?? all.count - 1) {
-            if let reason = try await objection(all[position]) { return (position, reason) }
+            do {
+                try await check.check([all[position].submission])
+            } catch let error where guarding == .refusingDoubts || error is ClientFailure {
+                guard let reason = Signer.refusal(error) else { throw error }
+                return (position, reason)
+            }
         }
         return first
     }

@@ -37,7 +37,8 @@ package final class SetOperation {
         isOpen = start.steps > 0
     }
 
-    /// A repetition then tries the failed items again, and does not report a success.
+    /// For an item that failed before it was submitted. As after a refusal, a repetition then tries
+    /// the failed items again, and does not report a success.
     package func leaveUnfinished() { hasFailures = true }
 
     /// Submits one step for each item, in their order.
@@ -93,6 +94,8 @@ package final class SetOperation {
             open.removeFirst(round.count)
             if expectsRefusals {
                 let sifted: Sifted<Item> = try await sift(round, in: field, as: step) {
+                    // An open proposal stands for the item that repeats it.
+                    if $1.repeatedProposal == nil { leaveUnfinished() }
                     report([$0], .refused($1))
                 }
                 if let refusal, !sifted.hasRefusals { throw refusal }
@@ -121,15 +124,13 @@ package final class SetOperation {
         _ lists: [[Item]], in field: String?, as step: ([Item]) -> Signer.Submission,
         refused: (Item, FailureReason) -> Void
     ) async throws -> Sifted<Item> {
-        let check: DoubleCountingGuard = .init(signer: signer, genesis: try await signer.genesis())
         let plan: Plan = try await signer.blankPlan()
         var hasRefusals: Bool = false
         let (accepted, waiting): ([[Item]], ArraySlice<[Item]>) = try await plan.add(
             sifting: lists[...], as: { Plan.Candidate(step($0)) },
-            objection: { next in
-                // A doubt about a list is its caller's to settle.
-                field == nil ? try await check.objection(to: next.submission) : nil
-            },
+            // Nobody is asked in the middle of a set, so a doubt refuses an item. The caller has
+            // checked the items of a list.
+            guarding: field == nil ? .refusingDoubts : .off,
             refused: { _, list, refusal in
                 let reason: FailureReason = refusal.withoutStep
                 let index: Int? = if let field { reason.index(in: field) } else { 0 }
@@ -198,19 +199,6 @@ extension Signer {
 
 extension Plan.Candidate {
     fileprivate init(_ step: Signer.Submission) { self.init(step.action, reads: step.reads) }
-}
-
-extension DoubleCountingGuard {
-    /// A doubt counts too, since nobody is asked in the middle of a set.
-    fileprivate func objection(to step: Signer.Submission) async throws -> FailureReason? {
-        do {
-            try await check([step])
-            return nil
-        } catch {
-            guard let reason = Signer.refusal(error) else { throw error }
-            return reason
-        }
-    }
 }
 
 extension FailureReason {
