@@ -20,8 +20,10 @@ extension Signer {
             return submissions
         }
         guard usesAllowance else { return submissions }
-        return submissions.map {
-            Submission(action: $0.action.requestingAllowance ?? $0.action, reads: $0.reads)
+        return submissions.map { submission in
+            var requesting: Submission = submission
+            requesting.action = submission.action.requestingAllowance ?? submission.action
+            return requesting
         }
     }
 

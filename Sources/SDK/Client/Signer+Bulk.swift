@@ -9,8 +9,9 @@ package import Wire
 extension Signer {
     /// What one transaction is to do.
     package struct Submission: Sendable {
-        let action: ProtoTransactionBody.OneOf_Action
+        var action: ProtoTransactionBody.OneOf_Action
         let reads: [ReadRow]
+        var conditions: [ProtoCondition] = []
 
         package init(action: ProtoTransactionBody.OneOf_Action, reads: [ReadRow] = []) {
             (self.action, self.reads) = (action, reads)
@@ -85,8 +86,8 @@ extension Signer {
         do {
             return .success(
                 try await submit(
-                    one.action, reads: one.reads, channel: channel, itemsOf: list, sending: sending)
-            )
+                    one.action, reads: one.reads, conditions: one.conditions, channel: channel,
+                    itemsOf: list, sending: sending))
         } catch {
             return .failure(error)
         }
@@ -96,7 +97,9 @@ extension Signer {
     private func fitting(_ submissions: [Submission]) -> [Submission] {
         var room = Signer.requestBytes
         let count = submissions.prefix(Signer.atOnce).prefix { one in
-            let body = ProtoTransactionBody.with { $0.action = one.action }
+            let body = ProtoTransactionBody.with {
+                ($0.action, $0.conditions) = (one.action, one.conditions)
+            }
             // Upper bounds for the rest of the body, a signer with its signature, and a reading.
             room -= body.canonicalBytes.count + 128 + 128 * keys.count + 48 * one.reads.count
             return room >= 0
@@ -111,6 +114,7 @@ extension Signer {
         for key in keys { next.append(try await nextNonce(of: key)) }
         return try submissions.map { one in
             body.action = one.action
+            body.conditions = one.conditions
             let signers: [(key: any AccountKey, nonce: Nonce)] = zip(keys, next).map {
                 ($0, Signer.take($1, of: $0.publicKey))
             }

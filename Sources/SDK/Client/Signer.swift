@@ -98,13 +98,15 @@ package struct Signer: Sendable {
     ///     only the last one can become final.
     package func submit(
         _ action: ProtoTransactionBody.OneOf_Action, reads: [ReadRow] = [],
-        channel: ProtoChannel = .cli, itemsOf list: String? = nil,
+        conditions: [ProtoCondition] = [], channel: ProtoChannel = .cli,
+        itemsOf list: String? = nil,
         sending: (Data) throws -> Void = { _ in }
     ) async throws -> FinalReceipt {
         let chosen: [Submission] = try await withAllowanceChoice(
             [Submission(action: action, reads: reads)], channel: channel)
         var body = try await body(for: chosen, channel)
         body.action = chosen.first?.action
+        body.conditions = conditions
         var gap: UInt64 = 0
         var tries = 0
         var hasWaited: Bool = false
@@ -122,8 +124,7 @@ package struct Signer: Sendable {
             do {
                 let bytes = try Transaction.sign(body, reads: reads, accountKeys: signers)
                 try sending(bytes)
-                let receipt: FinalReceipt = try await send(bytes, itemsOf: list)
-                return receipt
+                return try await send(bytes, itemsOf: list)
             } catch let repeated as AlreadyProposed {
                 return try await client.receipt(ofRepeated: repeated.number)
             } catch let taken as NonceTaken {

@@ -15,6 +15,7 @@ import Workflows
 extension PlatformRequest {
     /// A device counts as reporting if its latest reading ended this recently.
     private static let reportingSeconds: UInt64 = 35 * Timestamp.secondsPerDay
+    private static let changeTries: Int = 10
 
     func registerDevice() async throws -> PlatformJSON {
         let signer: Signer = try await signer(.devices, for: account)
@@ -40,7 +41,19 @@ extension PlatformRequest {
         return try await changed(id)
     }
 
+    /// A change repeats the details that it leaves alone, so it starts again after a colleague's.
     func changeDevice() async throws -> PlatformJSON {
+        for _ in 1..<Self.changeTries {
+            do {
+                return try await changeDeviceAsRead()
+            } catch ClientFailure.refused(let reason) where reason.code == .conditionOutdated {
+                continue
+            }
+        }
+        return try await changeDeviceAsRead()
+    }
+
+    private func changeDeviceAsRead() async throws -> PlatformJSON {
         let device: PlatformDevice = try await load(device(changedWith: .devices).id)
         var signer: Signer = service.context.signer(device.owner, caller.key)
         signer.isConfirmed = try query.flag("acceptdoubts")
@@ -75,6 +88,10 @@ extension PlatformRequest {
         try await KeptProfiles.keeping(profiles, signer) { kept in
             do {
                 _ = try await signer.run(.init("update-device", roles: .devices), channel: .api) {
+                    $0.require(unchanged: .device(device.record.id))
+                    guard try await load(device.record.id).details == device.details else {
+                        throw ClientFailure.refused(.init(.conditionOutdated))
+                    }
                     $0.add(action)
                 }
             } catch let doubt as Unconfirmed {

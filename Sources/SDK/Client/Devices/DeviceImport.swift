@@ -29,7 +29,9 @@ package struct DeviceImport {
     /// The first organisation of the platform that a row named.
     private var organisation: String?
     /// Changes that are not sent yet: each is a transaction, and many share a request.
-    private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
+    private var changes: [DeviceChange] = []
+    /// The size of the log before the first look-up; nil unless changes can have conditions.
+    private var entriesAtStart: UInt64?
     /// The batch's devices as they were before it, with nil for new ones. Each serves one row.
     private var resolved: [ExternalID: V1.Device?] = [:]
     /// What was found for the next batch.
@@ -64,6 +66,9 @@ package struct DeviceImport {
     package mutating func register(
         _ items: [Result<DeviceRow, RowProblem>], before next: [Result<DeviceRow, RowProblem>] = []
     ) async throws {
+        if updates, entriesAtStart == nil, ahead == nil {
+            entriesAtStart = try await signer.entriesForConditions()
+        }
         let found = if let ahead { ahead } else { try await lookup(items).run() }
         (resolved, twins.prepared, ahead) = (found.devices, found.twins, nil)
         if !acceptsDoubts {
@@ -123,7 +128,7 @@ package struct DeviceImport {
     /// Nil for a row that is settled: its device exists, or there is a doubt about it.
     private mutating func candidate(_ row: DeviceRow) async throws -> Candidate? {
         if let device = try await device(row.externalID) {
-            try await compare(row, device)
+            try await compare(row, device, readBefore: entriesAtStart)
             return nil
         }
         let naming: DeviceNaming = try await signer.client.latestNaming(of: signer.account)
@@ -187,7 +192,9 @@ package struct DeviceImport {
             ["id": row.organisation.cell, "account": signer.account.description])
     }
 
-    private mutating func compare(_ row: DeviceRow, _ device: V1.Device) async throws {
+    private mutating func compare(_ row: DeviceRow, _ device: V1.Device, readBefore: UInt64?)
+        async throws
+    {
         guard row.countsFrom <= device.countsFrom?.rawValue ?? 0 else {
             return refuse(
                 row,
@@ -216,7 +223,7 @@ package struct DeviceImport {
             return notify(
                 DeviceOutcome(line: row.line, row: row, status: .updated, device: device.id))
         }
-        changes.append((row, comparison))
+        changes.append(DeviceChange(row: row, comparison: comparison, readBefore: readBefore))
     }
 
     private mutating func doubts(about change: DeviceComparison, _ row: DeviceRow) async throws
@@ -229,21 +236,34 @@ package struct DeviceImport {
         return twins.claim(new, for: row).map { [$0] } ?? []
     }
 
+    /// A row whose device somebody else has changed meanwhile is compared again.
     private mutating func submitChanges() async throws {
-        try await KeptProfiles.keeping(changes.compactMap(\.comparison.profile), signer) {
-            try await submitChanges($0)
+        while !changes.isEmpty {
+            var outdated: [DeviceChange] = []
+            try await KeptProfiles.keeping(changes.compactMap(\.comparison.profile), signer) {
+                outdated = try await submitChanges($0)
+            }
+            guard !outdated.isEmpty else { return }
+            let entries: UInt64? = try await signer.entriesForConditions()
+            for change in outdated {
+                let device: V1.Device =
+                    try await signer.client.get(.device(change.comparison.device.id))
+                try await compare(change.row, device, readBefore: entries)
+            }
         }
     }
 
-    private mutating func submitChanges(_ kept: KeptProfiles?) async throws {
+    /// - Returns: the changes that came too late.
+    private mutating func submitChanges(_ kept: KeptProfiles?) async throws -> [DeviceChange] {
+        var outdated: [DeviceChange] = []
         while !changes.isEmpty {
             let results = try await signer.submit(
-                firstOf: changes.prefix(Signer.atOnce).map {
-                    Signer.Submission(action: $0.comparison.action)
-                }, channel: channel, isMinimal: true)
+                firstOf: changes.prefix(Signer.atOnce).map(\.submission), channel: channel,
+                isMinimal: true)
             let sent = changes.prefix(results.count)
             changes.removeFirst(results.count)
-            for ((row, comparison), result) in zip(sent, results) {
+            for (change, result) in zip(sent, results) {
+                let (row, comparison) = (change.row, change.comparison)
                 do {
                     let entry = try result.get().index
                     if let profile = comparison.profile {
@@ -255,6 +275,8 @@ package struct DeviceImport {
                             device: comparison.device.id,
                             nameHash: comparison.device.externalIdHash, entry: entry,
                             changes: comparison.differences))
+                } catch ClientFailure.refused(let reason) where reason.code == .conditionOutdated {
+                    outdated.append(change)
                 } catch ClientFailure.refused(let reason) {
                     let first = Phrase(sentences: [
                         comparison.phrase, Phrase("It cannot be changed."),
@@ -263,6 +285,7 @@ package struct DeviceImport {
                 }
             }
         }
+        return outdated
     }
 
     private func submit(_ candidates: [Candidate], _ kept: KeptProfiles?) async throws {

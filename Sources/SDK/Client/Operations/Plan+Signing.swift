@@ -60,7 +60,7 @@ extension Plan.Content {
 }
 
 extension Plan.Subject {
-    fileprivate func condition(readBefore entries: UInt64) -> ProtoCondition {
+    func condition(readBefore entries: UInt64) -> ProtoCondition {
         var condition: ProtoCondition = .init()
         condition.readBefore = entries
         (condition.subject, condition.number) =
