@@ -8,7 +8,9 @@ import Wire
 /// ledger what became of them.
 package protocol TransactionJournal: Sendable {
     /// Called before each step of a plan. A final last step shows that the operation is done.
-    func willSign(isLast: Bool)
+    ///
+    /// - Parameter result: the number that the operation answers with, unless it is this step's.
+    func willSign(isLast: Bool, result: LogIndex?)
     /// Called before each signature.
     func nonceChoice() -> NonceChoice
     /// It throws if the work turns out to be done already, and then nothing is sent.
@@ -20,7 +22,7 @@ package protocol TransactionJournal: Sendable {
 }
 
 extension TransactionJournal {
-    package func willSign(isLast: Bool) {}
+    package func willSign(isLast: Bool, result: LogIndex?) {}
 }
 
 /// The nonce that the first key of a transaction takes.

@@ -37,7 +37,7 @@ struct OperationTests {
                 Issue.record(error, "seed \(seed)")
             }
         }
-        // Chosen seeds run in several processes, which need not all repeat the rest.
+        // DREC_WORLD_SEEDS asks for those races alone, without the fixed examples below.
         guard try WorldTests.seeds(or: []).isEmpty else { return }
         for (first, second) in Self.knownRaces {
             try await expectNeedOfOperations(first, second, nil, race)

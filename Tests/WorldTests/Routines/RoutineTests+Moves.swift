@@ -194,8 +194,7 @@ extension RoutineTests {
             }
             let outdated = confirmations[0].merging(["seen": "other"]) { $1 }
             let again = try await user.post("/my/certificates/sign", outdated)
-            let shown = again.status == 303 ? try await user.text(again.location) : again.text
-            #expect(shown.contains("confirm again"))
+            #expect(again.text.contains("confirm again"))
             for fields in confirmations { _ = try await user.post("/my/certificates/sign", fields) }
             #expect(try await member.balance(of: .buyer) == 60)
         }

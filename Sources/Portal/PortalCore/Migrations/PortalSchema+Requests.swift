@@ -16,5 +16,7 @@ extension PortalSchema {
         ) STRICT
         """,
         "CREATE INDEX late_transaction_by_request ON late_transaction (name, roles)",
+        // The number that a request answers with if this is its last step; null for the step's own.
+        "ALTER TABLE outbox ADD COLUMN result INTEGER",
     ]
 }

@@ -38,6 +38,7 @@ struct KeyedRequest: OperationStore {
             request.isResumed = row.isStored
             request.singleSteps = progress
             var isPartlyDone: Bool = false
+            var unkept: StoredWork? = work
             let wasPromised: Bool = outbox.isUnfinished(row)
             do {
                 let done: FinishedOperation<Value> = try await signer.run(
@@ -45,7 +46,11 @@ struct KeyedRequest: OperationStore {
                 ) { plan in
                     isPartlyDone = !plan.earlier.isEmpty
                     let value: Value = try await procedure(plan)
-                    try await save(&row, request, by: signer, channel: channel)
+                    try await save(&row)
+                    if let work = unkept.take() {
+                        try outbox.keep(
+                            work, of: row, request, from: own, by: signer, channel: channel)
+                    }
                     return value
                 }
                 row.result = .init(
@@ -58,7 +63,7 @@ struct KeyedRequest: OperationStore {
                     try await outbox.note(late: transaction, of: row)
                 }
                 throw interrupted(row, by: failure, mustGoOn: wasPromised || isPartlyDone)
-            } catch let error as DatabaseError where wasPromised || isPartlyDone {
+            } catch let error where Self.isOfStorage(error) && (wasPromised || isPartlyDone) {
                 // A full disk is no refusal, so work that has begun is resumed later.
                 throw error
             } catch let error where !(error is CancellationError || error is OperationJournal.Stale)
@@ -120,16 +125,15 @@ struct KeyedRequest: OperationStore {
 
     /// Runs after a plan is made, so that an invalid request costs no write, and before anything
     /// is signed.
-    private func save(
-        _ row: inout RequestRow, _ request: OperationRequest, by signer: Signer,
-        channel: ProtoChannel
-    ) async throws {
+    private func save(_ row: inout RequestRow) async throws {
         if !row.isStored { try await store.save(row) }
         row.isStored = true
         // Access can end while a request waits for its turn, or between its rounds.
         if isResumption, try await !outbox.isPermitted(row.signer) { throw Ended() }
-        guard let work else { return }
-        try outbox.keep(work, of: row, request, from: own, by: signer, channel: channel)
+    }
+
+    private static func isOfStorage(_ error: any Error) -> Bool {
+        error is DatabaseError || error is POSIXError || error is CocoaError
     }
 
     private func finish(_ row: RequestRow, _ journal: OperationJournal) async throws {

@@ -83,6 +83,7 @@ final class OperationJournal: TransactionJournal {
         var own: Set<Digest> = []
         var finalSteps: Int = 0
         var isLastStep: Bool = true
+        var result: LogIndex?
     }
 
     private let key: JournalKey
@@ -149,7 +150,9 @@ final class OperationJournal: TransactionJournal {
             case .refused: state.withLock { $0.reusedNonce = last.nonce }
             }
         }
-        return entry.map { RequestRow.Result(entries: [$0], number: $0.rawValue) }
+        // Each step of a move is known by its own entry.
+        let result: UInt64? = step.stepNumber == nil ? attempts.last?.result : nil
+        return entry.map { RequestRow.Result(entries: [$0], number: result ?? $0.rawValue) }
     }
 
     /// Released versions stored “done”, an entry, or a URL with the request's fingerprint.
@@ -202,7 +205,7 @@ final class OperationJournal: TransactionJournal {
             found.append(
                 """
                 INSERT INTO outbox VALUES (\(Data(entry.id.bytes)), NULL, '', \(scope.text),
-                    \(Int64(clamping: signer.nonce)), NULL, 1, \(now + key.seconds))
+                    \(Int64(clamping: signer.nonce)), NULL, 1, \(now + key.seconds), NULL)
                 ON CONFLICT (id) DO UPDATE SET is_final = 1
                 """)
             return true
@@ -230,7 +233,9 @@ final class OperationJournal: TransactionJournal {
         return key.scope == nil || isLeading ? .next : .labelled(current.label)
     }
 
-    func willSign(isLast: Bool) { state.withLock { $0.isLastStep = isLast } }
+    func willSign(isLast: Bool, result: LogIndex?) {
+        state.withLock { ($0.isLastStep, $0.result) = (isLast, result) }
+    }
 
     private var isLeading: Bool { key.stepNumber == nil && state.withLock { !$0.isLastStep } }
 
@@ -238,7 +243,9 @@ final class OperationJournal: TransactionJournal {
         // The nonce may come from a newer state than the last check saw, and an earlier attempt
         // may be final in that state.
         try await requireNoEarlierAttempt()
-        try await store.record(transactions, of: isLeading ? key.leading : current)
+        try await store.record(
+            transactions, of: isLeading ? key.leading : current,
+            result: state.withLock { $0.result })
         state.withLock { $0.own.formUnion(transactions.map(\.id)) }
     }
 
@@ -306,6 +313,8 @@ private struct Attempt: Sendable {
     let nonce: Nonce
     /// Nil once it is known to be final.
     let bytes: Data?
+    /// The number that its operation answers with; nil for its own entry.
+    let result: UInt64?
 }
 
 extension PortalStore {
@@ -323,14 +332,15 @@ extension PortalStore {
             Digest(bytes: row.bytes("id")).map {
                 Attempt(
                     id: $0, request: row["request"], nonce: Nonce(row.unsigned("nonce")),
-                    bytes: row["bytes"])
+                    bytes: row["bytes"], result: row["result"])
             }
         }
     }
 
     /// - Parameter replacing: transactions that are deleted in the same write.
     fileprivate func record(
-        _ transactions: [SignedBytes], of key: JournalKey, replacing: [Digest] = []
+        _ transactions: [SignedBytes], of key: JournalKey, replacing: [Digest] = [],
+        result: LogIndex? = nil
     ) async throws {
         let expiry: UInt64 = clock.seconds + key.seconds
         try await queue.write { db in
@@ -343,7 +353,7 @@ extension PortalStore {
                         INSERT OR REPLACE INTO outbox VALUES (\(Data(transaction.id.bytes)),
                             \(Data(key.number)), \(key.request), \(key.scope?.text),
                             \(Int64(clamping: transaction.nonce.rawValue)), \(transaction.bytes),
-                            0, \(expiry))
+                            0, \(expiry), \(result?.rawValue))
                         """)
             }
         }

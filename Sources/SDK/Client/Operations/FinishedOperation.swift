@@ -15,13 +15,17 @@ package struct FinishedOperation<Value> {
         // A plan that is sent singly may name steps of an interrupted run again.
         let again: Set<LogIndex> = .init(last.map(\.index))
         receipts = earlier.filter { !again.contains($0.index) } + last
-        let latest: LogIndex? = receipts.last?.index
-        number =
-            switch result {
-            case .entry(let entry): entry
-            case .step(let step): last.dropFirst(step.position).first?.index ?? latest
-            case nil: latest
-            }
+        number = result?.entry(among: last) ?? receipts.last?.index
+    }
+}
+
+extension Plan.Result {
+    /// Nil if it names a later step than these first ones of its round.
+    func entry(among steps: [FinalReceipt]) -> LogIndex? {
+        switch self {
+        case .entry(let entry): entry
+        case .step(let step): steps.dropFirst(step.position).first?.index
+        }
     }
 }
 

@@ -66,7 +66,9 @@ struct SingleSteps {
                     checksNumber = false
                 }
                 try await uploads.upload([step])
-                Signer.journal?.willSign(isLast: plan.isLast && position == steps.count - 1)
+                Signer.journal?.willSign(
+                    isLast: plan.isLast && position == steps.count - 1,
+                    result: plan.result?.entry(among: final))
                 let receipt: FinalReceipt = try await step.signer.submit(
                     step.action, reads: step.reads, channel: step.channel ?? channel)
                 final.append(receipt)
