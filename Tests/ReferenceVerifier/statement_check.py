@@ -72,29 +72,40 @@ class Formats:
         return filled("|".join(self.rules["periods"][form] for form in forms if forms[form]),
                       values | self.names(last, 2))
 
+    def description(self, device, details):
+        def label(number, labels):
+            return literal(labels[number if number < len(labels) else 0])
+
+        watts, off_taker = details["capacity_watts"], label(details["off_taker"], self.rules["offTakers"])
+        return filled(self.rules["device"], {
+            "kind": label(details["kind"], self.rules["deviceKinds"]), "offTaker": off_taker and rf" \({off_taker}\)",
+            "capacity": f"{watts} W" if watts < 1000 else f"{self.thousandths(watts)} kW",
+            "day": f"(?:{self.period(details['commissioned'], details['commissioned'])})", "id": f"D{device}"})
+
 
 def sources_of(proof, summary):
     """The readings, if they are all that ever backed the D-RECs. Otherwise a node lists others."""
     return [] if summary["standing"] in FAULTS or summary["refills"] or proof.withdrawn else proof.placed
 
 
-def reading_values(proof, summary, formats):
+def reading_values(proof, summary, formats, is_current):
     if not sources_of(proof, summary):
-        return {"generated": ANYTHING, "device": "D[0-9]+"}
+        return {"generated": "(?!)" if is_current else ANYTHING, "device": "D[0-9]+"}
     start = min(read["window"][0] if read["kind"] != 3 and read["window"][0] else read["start"]
                 for read in proof.placed)
     end = max(read["window"][1] for read in proof.placed)
-    starts = [start, start + 14 * 3600] + ([] if start % 86400 else [None])
+    starts = [start, start + 14 * 3600] + ([] if is_current or start % 86400 else [None])
     return {"generated": "|".join(itertools.starmap(formats.period,
                                                     itertools.product(starts, [end - 1, end - 13 * 3600]))),
             "device": "|".join({f"D{read['device']}" for read in proof.placed})}
 
 
-def project_values(proof, summary, formats):
+def project_values(proof, summary, formats, is_current):
     separator, known = formats.rules["separator"], {one["id"]: one for one in summary["projects"]}
     later = f"(?:{separator}[0-9]{{4}})*" if any(one["attested"] for one in known.values()) else ""
-    values = {"years": separator.join(f"{year}{later}" for year in sorted({one[1] for one in proof.ranges})),
-              "origins": "[^0-9\t]+", "grade": ANYTHING}
+    values = {"years": separator.join(f"{year}{later}" for year in sorted({one[1] for one in proof.ranges}))}
+    if not is_current:
+        values |= {"origins": "[^0-9\t]+", "grade": ANYTHING}
     if all(f"P{one[0]}" in known for one in proof.ranges):
         values["origins"] = separator.join(map(formats.country, sorted({one["country"] for one in known.values()})))
         amounts = collections.Counter()
@@ -119,29 +130,48 @@ def scope_facts(proof, summary, redeem):
             or any(one["attested"] for one in summary["projects"]) and (is_later or None)}
 
 
-def proved_name(page, proof, account):
-    if page.account_proof is None:
-        return ""
-    other = type(proof)(data(page.account_proof), proof.genesis).run()
-    need(other.holds and other.kind == "account" and other.leaf_key[1:] == account.to_bytes(8, "big"),
-         "the proof of its redeemer's name does not hold")
-    return other.leaf(other.leaf_key, ACCOUNT)["legal_name"]
+def further_facts(page, proof, account, devices):
+    """The redeemer's legal name and the revisions of devices, as far as the page proves them."""
+    need(len(page.further_proofs) <= 2, "it has too many proofs")
+    name, revisions = "", {}
+    for text in page.further_proofs:
+        other = type(proof)(data(text), proof.genesis).run()
+        if other.holds and other.kind == "account" and other.leaf_key[1:] == account.to_bytes(8, "big"):
+            name = other.leaf(other.leaf_key, ACCOUNT)["legal_name"]
+        else:
+            need(other.holds and other.kind == "devices" and other.revisions.keys() <= devices,
+                 "the proof of its redeemer or of its devices does not hold")
+            revisions = other.revisions
+    return name, revisions
 
 
-def page_values(page, proof, summary, body):
-    """The redeemer's name, and the conditions under which a sentence may appear or be left out."""
+def noted_amounts(summary):
+    amounts = collections.Counter()
+    for part in summary["standingParts"]:
+        amounts.update({note: part["kilowattHours"] for note in part["notes"] if note != "registryNumber"})
+    return list(amounts.values())
+
+
+def page_values(page, proof, summary, body, formats):
+    """What the further proofs add, and the conditions under which a sentence may appear or be left out."""
     redeem, is_current = body["redeem"], page.stated_checksum is not None
-    name = proved_name(page, proof, body["account"])
+    devices, noted = {read["device"] for read in sources_of(proof, summary)}, noted_amounts(summary)
+    name, revisions = further_facts(page, proof, body["account"], devices)
     is_self = unicodedata.normalize("NFC", name) == unicodedata.normalize("NFC", redeem["beneficiary"])
     facts = {
         "Current": is_current, "Release10": not is_current and page.scripts == [RULES["release10Script"]],
         "Faulty": summary["standing"] in FAULTS or page.warning is not None, "Self": is_self if is_current else None,
         "Contribution": fits(["Contribution claim:[0-9a-f]{64}"], redeem["purpose"]),
         "Estimated": any("estimated" in part["notes"] for part in summary["standingParts"]),
-        "Refilled": bool(summary["refills"]), "Sourced": bool(sources_of(proof, summary)),
-        **scope_facts(proof, summary, redeem)}
+        "Noted": bool(noted), "Sourced": bool(devices), "Described": bool(revisions),
+        "AllDescribed": len(revisions) == len(devices), **scope_facts(proof, summary, redeem)}
+    described = ("|".join(formats.description(device, details) for _, details in revisions[device])
+                 for device in sorted(revisions))
     return {"name": (literal(name) or "(?!)") if is_current else ".+",
             "agent": (literal(name) or f"A{body['account']}") if is_current else ".+",
+            "described": "".join(f"\t(?:{choices})" for choices in described),
+            "allDevices": formats.number(len(devices)), "moreDevices": formats.number(len(devices) - len(revisions)),
+            "notedAmounts": "".join(f"(?=.*\t{formats.number(amount)} kWh)" for amount in noted),
             **{f"is{fact}": "(?!)" * (is_true is False) for fact, is_true in facts.items()},
             **{f"not{fact}": "(?!)" * (is_true is True) for fact, is_true in facts.items()}}
 
@@ -149,7 +179,7 @@ def page_values(page, proof, summary, body):
 def values_of(page, proof, formats):
     entry, summary = proof.by_index[proof.redemption], proof.summary()
     total = sum(last - first + 1 for *_, first, last in proof.ranges)
-    redeem = entry["body"]["redeem"]
+    redeem, is_current = entry["body"]["redeem"], page.stated_checksum is not None
     purpose = literal(redeem["purpose"])
     if kind := re.fullmatch("(Contribution|Electricity consumption) claim:[0-9a-f]{64}", redeem["purpose"]):
         purpose += "|" + formats.rules["claimPurposes"][kind[1]]
@@ -160,25 +190,32 @@ def values_of(page, proof, formats):
         "start": formats.moment(redeem["period_start"]), "end": formats.moment(redeem["period_end"]),
         "redeemed": formats.moment(entry["receipt"]["time"]) if proof.has_history else ANYTHING,
         "kWh": formats.number(total), "MWh": formats.thousandths(total), "network": literal(proof.name),
-        "genesis": proof.network.hex(), **reading_values(proof, summary, formats),
-        **project_values(proof, summary, formats), **page_values(page, proof, summary, entry["body"]),
+        "genesis": proof.network.hex(), **reading_values(proof, summary, formats, is_current),
+        **project_values(proof, summary, formats, is_current),
+        **page_values(page, proof, summary, entry["body"], formats),
         "mostKWh": formats.at_most(total), "mostWh": formats.at_most(total * 1000),
         "decimalMark": literal(formats.rules["decimalMark"])}
     values = {name: f"(?:{value})" for name, value in values.items()}
     return values | {name: f"(?:{filled(term, values)})" for name, term in RULES["terms"].items()}
 
 
-def serials(proof, place, formats):
-    """The cell with the registry's numbers, which also has names that the proof lacks."""
+def serials(proof, place, formats, is_current):
+    """The cell with the registry's numbers. Earlier pages have names in it that the proof lacks."""
     if not proof.has_history:
-        return "(?:\t[^\t]*)?"
-    needed = [f"(?<![0-9]){leaf['number'] + (serial - run[2]) // 1000}(?![0-9])"
-              for run, leaf in proof.certificates if leaf["issued"] and common(run, place)
-              for serial in common(run, place)[2:]]
-    if not needed:
+        return "" if is_current else "(?:\t[^\t]*)?"
+    numbers = [str(leaf["number"] + (serial - run[2]) // 1000)
+               for run, leaf in proof.certificates if leaf["issued"] and common(run, place)
+               for serial in common(run, place)[2:]]
+    if not numbers:
         return ""
+    needed = [f"(?<![0-9]){number}(?![0-9])" for number in numbers]
     needed += [] if proof.retirements else [formats.rules["unretired"]]
-    return "\t" + "".join(f"(?=.*{one})" for one in needed) + "[^\t]*"
+    names = [leaf["id"] for _, leaf in proof.retirements]
+    for _, leaf in proof.certificates:
+        names += [leaf["block"], proof.programme_at(leaf["programme"], proof.by_index[leaf["entry"]])["registry"]]
+    allowed = "|".join(set(re.findall("[0-9]+", " ".join(numbers + names))))
+    text = f"(?:[^0-9\t]|(?:{allowed})(?![0-9]))*" if is_current else "[^\t]*"
+    return "\t" + "".join(f"(?=.*{one})" for one in needed) + text
 
 
 def compare(page, proof):
@@ -208,7 +245,7 @@ def compare(page, proof):
         for text, one in zip(found[kind], proof.ranges):
             count = one[3] - one[2] + 1
             row = {"range": literal(span("DREC", *one)), "count": formats.number(count), "digits": count,
-                   "vintage": one[1], "serials": serials(proof, one, formats)}
+                   "vintage": one[1], "serials": serials(proof, one, formats, page.stated_checksum is not None)}
             need(fits([filled(template, values | row) for template in lines[kind]], text), f"it shows {text}")
     need(page.stated_checksum in (None, page.checksum), "its text was changed after the node wrote it")
 

@@ -42,8 +42,8 @@ def sha256(text):
 
 class Page:
     def __init__(self, raw):
-        self.lines, self.markup, self.scripts = [], [], []
-        self.language = self.stated_checksum = self.account_proof = None
+        self.lines, self.markup, self.scripts, self.further_proofs = [], [], [], []
+        self.language = self.stated_checksum = None
         self.open, self.cells = [], [""]
         try:
             page = raw.decode().replace("\r", "")
@@ -63,7 +63,7 @@ class Page:
         if kind == "":
             self.scripts.append(sha256(script))
         if kind == ' type="text/plain"':
-            self.account_proof = script
+            self.further_proofs.append(script)
         if name and not slash:
             self.start(name, attributes)
         if slash or name in ("meta", "link", "input", "br") or closing and name in ("path", "circle", "rect"):

@@ -1,5 +1,5 @@
 package import Primitives
-import Wire
+package import Wire
 
 /// The facts of a device's revision that claims depend on.
 package struct DeviceRevision: Equatable, Sendable {
@@ -21,6 +21,7 @@ package struct DeviceRevision: Equatable, Sendable {
     package let offTaker: String
     package let isOnGrid: Bool
     package let isDerived: Bool
+    package let details: ProtoDeviceDetails
 }
 
 extension LineageReplay {
@@ -40,7 +41,7 @@ extension LineageReplay {
                     kind: name(details.kind.rawValue, DeviceRevision.kinds),
                     offTaker: name(details.offTaker.rawValue, DeviceRevision.offTakers),
                     isOnGrid: details.isOnGrid,
-                    isDerived: details.source == .paymentEvent))
+                    isDerived: details.source == .paymentEvent, details: details))
         }
         if let missing = wanted.subtracting(statement.revisions.map(\.device.rawValue)).min() {
             throw ProofFailure(.lineage, "no leaf of device D\(missing)")

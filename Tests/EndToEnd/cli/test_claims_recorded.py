@@ -37,12 +37,11 @@ class RecordedClaimTests(ClaimNetwork):
         self.refused("claim", "report", self.directory, says="not recorded")
         report = self.claim(nairobi(3000))
         self.assertHas(report, eligible=3000, unbound=0, currentAt=report["lastBlock"])
-        statement, page = self.statement()
+        statement, _ = self.statement()
         sources = self.get(f"/v1/drecs/{series}-1..3/provenance")["sources"]
         self.assertHas(statement, boundClaim=report["claim"], claimIds=[one["claimId"] for one in sources])
-        self.assertIn(report["claim"], page)
         history = self.network.get(f"/redemptions/{statement['entry']}/history")[1].decode()
-        for text in statement["claimIds"]:
+        for text in report["claim"], *statement["claimIds"]:
             self.assertIn(text, history)
 
         self.redeem_by_hand(f"{series}-4")

@@ -64,10 +64,26 @@ def forgeries(page):
         ("a picture", "</article>", '<img src="data:,"></article>'),
     ]:
         yield name, forged(page, pattern, replacement)
+    if b"drec-checksum" in page:
+        yield from forged_details(page)
     if b"<ol class" in page:
         yield "more energy in the history", edited(page, r"(<ol class.*?\d)(\s+kWh)", r"\g<1>000\2")
     if b'<ol class="life' in page:
         yield "another beneficiary in the history", edited(page, r"(</strong> (?:for|by) <bdi>)", r"\1Not ")
+
+
+def forged_details(page):
+    """Edits of what only today's statements prove. The page must describe a device."""
+    fact = "<div><dt>{}</dt><dd>{}</dd></div></dl>"
+    for name, pattern, replacement in [
+        ("another capacity", r"\d(\s+k?W\b)", r"99\1"),
+        ("another year of commissioning", r"\d{4}( \(<a [^>]*>D\d)", r"1999\1"),
+        ("another device", r"(\(<a [^>]*>D)", r"\g<1>9"),
+        ("no proof of the devices", r'(.*)<script type="text/plain">.*?</script>', r"\1"),
+        ("an id of a report", "</dl>", fact.format("Id of the report", "a" * 64)),
+        ("an id of a reading", "</dl>", fact.format("claimId", "a" * 64)),
+    ]:
+        yield name, forged(page, pattern, replacement)
 
 
 def saved_copies(page):

@@ -5,16 +5,19 @@ The operators' commands come from the manual. The story keeps its own books, and
 
 import collections
 import datetime
+import itertools
 import os
 import random
 import re
 import shutil
+import urllib.request
 
+import verify_proofs
 from harness.aggregator_journey import AggregatorJourney
 from harness.consortium import Consortium, Member, manual, number_in
 from harness.irec_journey import IRECJourney, days_to_february
 from harness.portal_client import PASSWORD
-from harness.processes import poll
+from harness.processes import PATIENCE, poll
 from harness.settings import SEED
 
 #: The short form sends each season's readings in one file, the long form in five.
@@ -323,6 +326,20 @@ class Pilot(Consortium):
         journey = AggregatorJourney(self, people)
         journey.play(weeks=6 if FILES_PER_SEASON == 1 else 26)
         self.generated.update(journey.generated)
+
+    def every_saved_statement_holds(self):
+        node, genesis = self.south.observer, self.first.home / "genesis.json"
+        redemptions = node.get("/v1/redemptions")["items"]
+        assert len(redemptions) > 2
+        for redemption, language in zip(redemptions, itertools.cycle(("en", "es", "fr"))):
+            address = f"http://127.0.0.1:{node.port}/redemptions/{redemption['entry']}?lang={language}"
+            with urllib.request.urlopen(address, timeout=PATIENCE) as response:
+                page = response.read()
+            (node.home / "statement.html").write_bytes(page)
+            is_good = redemption["standing"] == "redeemed"
+            node.drec(f"verify statement.html --genesis {genesis}", code=0 if is_good else 3)
+            checked = verify_proofs.Proof(page, genesis.read_bytes()).run()
+            assert checked.holds, checked.page_difference
 
     def the_books_agree(self):
         poll("all nodes agree", lambda: len({service.get("/v1/status")["headHash"] for service in self.running}) == 1)

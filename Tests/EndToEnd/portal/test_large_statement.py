@@ -35,7 +35,11 @@ class LargeStatementTests(PortalNetwork):
         page = words(self.member("reader", self.buyer).ask("GET", f"/redemptions/{entry}")[2])
         for fact in ("has redeemed 10165 kWh of solar energy generated in 2023 (Kenya).",
                      "generated outside the market and period",
-                     "10.165 MWh", "Period of generation 24 January – 9 November 2023",
-                     "and 67 more, 70 in all: D4..70",
+                     "10.165 MWh",
                      "on behalf of Acme", f"Permanent link: http://127.0.0.1:{self.network.public}/redemptions/"):
             self.assertIn(fact, page)
+        # The page's proof has no room for so many readings, so only the history has their days and devices.
+        history = words(self.member("auditor", self.buyer).ask("GET", f"/redemptions/{entry}/history")[2])
+        for fact in "Period of generation 24 January – 9 November 2023", "and 67 more, 70 in all":
+            self.assertIn(fact, history)
+            self.assertNotIn(fact, page)

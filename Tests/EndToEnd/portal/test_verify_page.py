@@ -295,6 +295,7 @@ class VerificationPageTests(RunningNetwork):
                   *registrar)
         return f"DREC{project}-2023-", redeemed, evidence, people["auditor"][1]
 
+    @pytest.mark.slow
     def test_verified_energy_is_told(self):
         drec, redeemed, evidence, auditor = self.sold()
         verified = ("The proof holds\n", "(Auditor) and ", "(Metering operator)")
@@ -580,7 +581,7 @@ class VerificationPageTests(RunningNetwork):
         assert_verdict(without_checksum(page), "invalid")
         for name, changed in forgeries(page):
             assert_verdict(changed, "invalid", name)
-        assert_verdict(edited(page, r"\d(\s+kW\b)", r"99\1"), "invalid", "a fact that only the checksum covers")
+        assert_verdict(edited(page, "Download:", "Forward:"), "invalid", "words that only the checksum covers")
         self.assertEqual(self.page.inner_text("#state.state-failed h2"), "The statement does not hold")
         # No proof shows a suspension, but the page that was saved during it does.
         self.drec("device", "suspend", "D1", "--reason", "falseData", "--note", "Odd", *self.initiative)

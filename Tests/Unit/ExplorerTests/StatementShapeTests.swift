@@ -77,13 +77,13 @@ struct StatementShapeTests {
         #expect(!body.contains("for its electricity"))
     }
 
-    @Test("A statement and its D-RECs name the claim ids of their readings")
+    @Test("A statement’s history and its D-RECs name the claim ids of their readings")
     func claimIDs() async throws {
         let gateway = try MemoryGateway.sample()
         let range = try #require(gateway.redemptionRecords.first?.ranges.first)
         let reading = try #require(try await gateway.provenance(of: range)?.sources.first?.read)
         let id = reading.claimID(network: gateway.network.hash).hex
-        for path in ["/redemptions/6", "/drecs/\(range)"] {
+        for path in ["/redemptions/6/history", "/drecs/\(range)"] {
             #expect(try await fetch(path, from: gateway).body.contains(id), "\(path)")
         }
     }

@@ -53,8 +53,8 @@ export class PageText {
   scripts = [];
   language;
   statedChecksum;
-  /** The proof of the redeemer's account, in base64. */
-  accountProof;
+  /** The proofs of the redeemer's account and of devices, in base64. */
+  furtherProofs = [];
   #open = [];
   #cells = [""];
   #inline = wholePattern(STATEMENT_RULES.inline);
@@ -82,7 +82,7 @@ export class PageText {
     if (stray) throw quoting("it has the markup", stray);
     if (text) this.#cells.push(this.#cells.pop() + withoutEntities(text));
     if (type === "") this.scripts.push(script);
-    if (type === ' type="text/plain"') this.accountProof = script;
+    if (type === ' type="text/plain"') this.furtherProofs.push(script);
     if (!name) return;
     if (!slash) this.#start(name, attributes);
     const isShape = closing && ["path", "circle", "rect"].includes(name);

@@ -134,10 +134,9 @@ export async function checkProof(
   const verdictOf = (step) => steps.find((line) => line.step === step).verdict;
   const isProved = hasPassed(run);
   const statement = isProved ? statementOf(run.replay) : null;
-  const statementIn = (other) =>
-    provedRun(other, genesisBytes).then((one) => one && statementOf(one.replay));
+  const replayOf = async (other) => (await provedRun(other, genesisBytes))?.replay;
   const { difference = null, warning = null } =
-    isProved && run.isInPage ? await pageFindings(run, statement, statementIn) : {};
+    isProved && run.isInPage ? await pageFindings(run, statement, replayOf) : {};
   const holds = isProved && difference === null
     && (!run.disclosure || await isRegistered(run.disclosure, run.replay));
   const isCurrent = verdictOf("state") === "holds";

@@ -2,10 +2,12 @@
 import { H, Refused, asBytes, fromBase64, hex, need, textOf } from "./bytes.js";
 import { PageText, STATEMENT_RULES, quoting, wholePattern } from "./page-text.js";
 import { GENESIS_LIMIT } from "./proof-file.js";
-import { filledPattern, rowValues, statementValues } from "./statement-values.js";
+import { allSources, filledPattern, rowValues, statementValues } from "./statement-values.js";
 import { parseJSON } from "./strict-json.js";
 
 const RANGE_KINDS = ["row", "csv"];
+/** One of the redeemer's account, and one of devices. */
+const FURTHER_PROOFS_LIMIT = 2;
 
 /**
  * A page without the byte order mark and the blank lines that editors put before it.
@@ -58,12 +60,26 @@ function requireChecksum(page, { genesisBytes, file }) {
   need(!isNeeded || page.statedChecksum !== undefined, "its checksum was removed");
 }
 
-/** @type {(page: PageText, account: string, statementIn: Function) => Promise<string>} */
-async function provedName(page, account, statementIn) {
-  if (page.accountProof === undefined) return "";
-  const proved = (await statementIn(fromBase64(page.accountProof)))?.account;
-  need(proved?.id === account, "the proof of its redeemer's name does not hold");
-  return proved.legalName;
+/**
+ * The redeemer's legal name and the revisions of devices, as far as the page proves them.
+ * @type {(page: PageText, account: string, sources: object[], replayOf: Function) =>
+ *   Promise<{name: string, revisions: object[]}>}
+ */
+async function furtherFacts(page, account, sources, replayOf) {
+  need(page.furtherProofs.length <= FURTHER_PROOFS_LIMIT, "it has too many proofs");
+  const devices = new Set(sources.map(({ device }) => device));
+  const facts = { name: "", revisions: [] };
+  for (const text of page.furtherProofs) {
+    const replay = await replayOf(fromBase64(text));
+    if (replay?.account && replay.subject.id === account) {
+      facts.name = replay.account.legalName;
+    } else {
+      need(replay?.revisions?.length > 0 && replay.revisions.every((one) => devices.has(one.number)),
+        "the proof of its redeemer or of its devices does not hold");
+      facts.revisions = replay.revisions;
+    }
+  }
+  return facts;
 }
 
 async function comparePage(wording, proved) {
@@ -80,7 +96,7 @@ async function comparePage(wording, proved) {
   for (const kind of RANGE_KINDS) {
     const rows = found.get(kind);
     const wrong = rows.find((row, at) => at < ranges.length && !linePattern(
-      lines[kind], { ...values, ...rowValues(formats, statement, ranges[at]) }).test(row));
+      lines[kind], { ...values, ...rowValues(formats, proved, ranges[at]) }).test(row));
     if (wrong !== undefined) throw quoting("it shows", wrong);
     need(rows.length === ranges.length, "it does not list each range of D-RECs exactly once");
   }
@@ -94,10 +110,10 @@ async function comparePage(wording, proved) {
  * a suspension, which no proof shows.
  * @param {object} run
  * @param {object} statement
- * @param {(proof: Uint8Array) => Promise<?object>} statementIn checks another proof of the network
+ * @param {(proof: Uint8Array) => Promise<?object>} replayOf checks another proof of the network
  * @returns {Promise<{difference?: string, warning?: string}>}
  */
-export async function pageFindings(run, statement, statementIn) {
+export async function pageFindings(run, statement, replayOf) {
   const { bytes, replay, genesis } = run;
   try {
     const page = new PageText(textOf(bytes));
@@ -106,9 +122,11 @@ export async function pageFindings(run, statement, statementIn) {
     need(redemption, "its proof is not that of a redemption");
     const { wording, script } = await wordingOf(page);
     requireChecksum(page, run);
+    const sources = allSources(statement, replay.sources);
     await comparePage(wording, {
-      statement, redemption, readings: replay.sources, network: genesis.name, page, script,
-      genesis: hex(genesis.network), name: await provedName(page, redemption.account, statementIn),
+      statement, redemption, sources, network: genesis.name, page, script,
+      genesis: hex(genesis.network),
+      ...await furtherFacts(page, redemption.account, sources, replayOf),
     });
     return { warning: page.warning };
   } catch (error) {

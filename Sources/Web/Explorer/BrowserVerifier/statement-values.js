@@ -1,5 +1,5 @@
-// The patterns that a proof gives to the placeholders of a saved statement's lines. A fact that
-// the proof's version or depth omits gets a pattern that any value fits.
+// The patterns that a proof gives to the placeholders of a saved statement's lines. A page with a
+// checksum may not show a fact that its proofs omit. In earlier pages, any value fits.
 import { STATEMENT_RULES, collapsed } from "./page-text.js";
 import { timeText } from "./statement.js";
 import { FAULTS } from "./verified.js";
@@ -101,15 +101,16 @@ function periodPattern(formats, first, last) {
 
 /**
  * Pages show UTC days or the device's own, whose time zone the ledger does not know.
- * @type {(formats: object, sources: object[]) => string}
+ * @type {(formats: object, sources: object[], isCurrent: boolean) => string}
  */
-function generatedPattern(formats, sources) {
-  if (sources.length === 0) return ANY_VALUE;
+function generatedPattern(formats, sources, isCurrent) {
+  if (sources.length === 0) return isCurrent ? "(?!)" : ANY_VALUE;
   const start = sources.map((one) => one.recordStart).reduce((a, b) => (a < b ? a : b));
   const end = sources.map((one) => one.recordEnd).reduce((a, b) => (a > b ? a : b));
   const firsts = [start, start + 14n * 3600n].map(calendarDay);
-  // A counter's reading may have been cut at midnight, and its record has no start.
-  if (start % 86_400n === 0n) firsts.push(null);
+  // Earlier pages show the start of a counter's reading that was cut at midnight, which its record
+  // lacks.
+  if (!isCurrent && start % 86_400n === 0n) firsts.push(null);
   const lasts = [end - 1n, end - 13n * 3600n].map(calendarDay);
   return firsts.flatMap((first) => lasts.map((last) => periodPattern(formats, first, last)))
     .join("|");
@@ -125,8 +126,8 @@ function rangeFacts(range) {
   return { project: `P${project}`, vintage, first: BigInt(first), size };
 }
 
-/** @type {(formats: object, statement: object) => Record<string, string>} */
-function projectValues(formats, { ranges, projects }) {
+/** @type {(formats: object, statement: object, isCurrent: boolean) => Record<string, string>} */
+function projectValues(formats, { ranges, projects }, isCurrent) {
   const known = new Map(projects.map((one) => [one.id, one]));
   const all = ranges.map(rangeFacts);
   const listed = (items, patternOf) =>
@@ -135,7 +136,7 @@ function projectValues(formats, { ranges, projects }) {
   const later = projects.some((one) => one.attested) ? `(?:${formats.separator}[0-9]{4})*` : "";
   const years = listed(all.map((one) => one.vintage), (year) => year + later);
   if (!all.every((one) => known.has(one.project))) {
-    return { years, origins: "[^0-9\\t]+", grade: ANY_VALUE };
+    return isCurrent ? { years } : { years, origins: "[^0-9\\t]+", grade: ANY_VALUE };
   }
   const amounts = new Map();
   for (const { project, size } of all) {
@@ -153,31 +154,45 @@ function projectValues(formats, { ranges, projects }) {
 }
 
 /**
- * The cell with the registry's numbers, which also has names that the proof lacks.
- * @type {(formats: object, statement: object, range: object) => string}
+ * Any text whose numbers all occur in these texts.
+ * @type {(texts: string[]) => string}
  */
-function serialsPattern(formats, { depth, certificates, registryRetirements }, range) {
-  if (["holdings", "totals"].includes(depth)) return "(?:\\t[^\\t]*)?";
+function textWithNumbersOf(texts) {
+  const runs = new Set(texts.flatMap((text) => text.match(/[0-9]+/g) ?? []));
+  return `(?:[^0-9\\t]|(?:${[...runs].join("|")})(?![0-9]))*`;
+}
+
+/**
+ * The cell with the registry's numbers. Earlier pages have names in it that the proof lacks.
+ * @type {(formats: object, statement: object, range: object, isCurrent: boolean) => string}
+ */
+function serialsPattern(formats, { depth, certificates, registryRetirements }, range, isCurrent) {
+  if (["holdings", "totals"].includes(depth)) return isCurrent ? "" : "(?:\\t[^\\t]*)?";
   const [first, last] = [range.first, range.first + range.size - 1n].map((n) => (n + 999n) / 1000n);
-  const needed = certificates.filter(({ issued }) => issued).flatMap((one) => {
+  const numbers = certificates.filter(({ issued }) => issued).flatMap((one) => {
     const run = rangeFacts(one.range);
     const end = run.first + run.size - 1n;
     const shared = [first > run.first ? first : run.first, last < end ? last : end];
     const meets = run.project === range.project && run.vintage === range.vintage
       && shared[0] <= shared[1];
     return meets ? shared.map((eac) => BigInt(one.number) + eac - run.first) : [];
-  }).map((number) => `(?<![0-9])${number}(?![0-9])`);
-  if (needed.length === 0) return "";
+  }).map(String);
+  if (numbers.length === 0) return "";
+  const needed = numbers.map((number) => `(?<![0-9])${number}(?![0-9])`);
   if (registryRetirements.length === 0) needed.push(formats.unretired);
-  return `\\t${needed.map((one) => `(?=.*${one})`).join("")}[^\\t]*`;
+  const names = [...certificates.flatMap(({ registry, block }) => [registry, block]),
+    ...registryRetirements.map(({ id }) => id)];
+  const text = isCurrent ? textWithNumbersOf([...numbers, ...names]) : "[^\\t]*";
+  return `\\t${needed.map((one) => `(?=.*${one})`).join("")}${text}`;
 }
 
-/** @type {(formats: object, statement: object, text: string) => Record<string, string>} */
-export function rowValues(formats, statement, text) {
+/** @type {(formats: object, proved: object, text: string) => Record<string, string>} */
+export function rowValues(formats, { statement, page }, text) {
+  const isCurrent = page.statedChecksum !== undefined;
   const range = rangeFacts(text);
   return {
     range: literalPattern(text), count: numberPattern(formats, range.size), digits: range.size,
-    vintage: range.vintage, serials: serialsPattern(formats, statement, range),
+    vintage: range.vintage, serials: serialsPattern(formats, statement, range, isCurrent),
   };
 }
 
@@ -203,19 +218,58 @@ function scopeFacts({ ranges, projects }, { location, start, end }, sources) {
 }
 
 /**
+ * `Rooftop of 5 kW (School), commissioned 1 March 2021 (D1)`.
+ * @type {(formats: object, revision: {number: bigint, details: object}) => string}
+ */
+function descriptionPattern(formats, { number, details }) {
+  const label = (index, labels) => literalPattern(labels[index] ?? labels[0]);
+  const watts = details.capacityWatts;
+  const offTaker = label(details.offTaker, formats.offTakers);
+  const day = calendarDay(details.commissioned);
+  return filledPattern(formats.device, {
+    kind: label(details.kind, formats.deviceKinds), offTaker: offTaker && ` \\(${offTaker}\\)`,
+    capacity: watts < 1000n ? `${watts} W` : `${thousandthsPattern(formats, watts)} kW`,
+    day: `(?:${periodPattern(formats, day, day)})`, id: `D${number}`,
+  });
+}
+
+/**
+ * The kWh of each note that a statement lists.
+ * @type {(statement: object) => bigint[]}
+ */
+function notedAmounts({ standingParts }) {
+  const amounts = new Map();
+  for (const { notes, kilowattHours } of standingParts) {
+    for (const note of notes) amounts.set(note, (amounts.get(note) ?? 0n) + BigInt(kilowattHours));
+  }
+  amounts.delete("registryNumber");
+  return [...amounts.values()];
+}
+
+/**
+ * The readings, if they are all that ever backed the D-RECs, and otherwise none.
+ * @type {(statement: object, readings: object[]) => object[]}
+ */
+export function allSources(statement, readings) {
+  const isChanged = FAULTS.includes(statement.standing) || statement.refills.length > 0
+    || readings.some((one) => one.isWithdrawn);
+  return isChanged ? [] : readings;
+}
+
+/**
  * @param {object} formats
- * @param {{statement: object, redemption: object, readings: object[], network: string,
- *   genesis: string, page: object, script: string, name: string}} proved `name` is the redeemer's
- *   legal name, and empty unless the page proves it.
+ * @param {{statement: object, redemption: object, sources: object[], network: string,
+ *   genesis: string, page: object, script: string, name: string, revisions: object[]}} proved
+ *   `name` is the redeemer's legal name, and empty unless the page proves it.
  * @returns {Record<string, string>}
  */
 export function statementValues(formats, proved) {
-  const { statement, redemption, readings, network, genesis, page, script, name } = proved;
+  const { statement, redemption, sources, network, genesis, page, script, name, revisions } = proved;
   const { entry, account, beneficiary, purpose, location, start, end } = redemption;
-  // A node lists other readings than the proof if some were frozen, withdrawn or replaced.
-  const isChanged = FAULTS.includes(statement.standing) || statement.refills.length > 0
-    || readings.some((one) => one.isWithdrawn);
-  const sources = isChanged ? [] : readings;
+  const devices = [...new Set(sources.map((one) => `D${one.device}`))];
+  const described = [...new Set(revisions.map(({ number }) => number))].map((number) =>
+    revisions.filter((one) => one.number === number).map((one) => descriptionPattern(formats, one)));
+  const noted = notedAmounts(statement);
   const redeemed = statement.steps.find((step) => step.entry === entry)?.time;
   const kind = /^(Contribution|Electricity consumption) claim:[0-9a-f]{64}$/.exec(purpose)?.[1];
   const isCurrent = page.statedChecksum !== undefined;
@@ -234,8 +288,12 @@ export function statementValues(formats, proved) {
     redeemed: redeemed ? momentPattern(formats, redeemed) : ANY_VALUE,
     kWh: numberPattern(formats, statement.kilowattHours),
     MWh: thousandthsPattern(formats, BigInt(statement.kilowattHours)),
-    generated: generatedPattern(formats, sources), ...projectValues(formats, statement),
-    device: [...new Set(sources.map((one) => `D${one.device}`))].join("|") || "D[0-9]+",
+    generated: generatedPattern(formats, sources, isCurrent),
+    ...projectValues(formats, statement, isCurrent), device: devices.join("|") || "D[0-9]+",
+    described: described.map((choices) => `\\t(?:${choices.join("|")})`).join(""),
+    allDevices: numberPattern(formats, devices.length),
+    moreDevices: numberPattern(formats, devices.length - described.length),
+    notedAmounts: noted.map((one) => `(?=.*\\t${numberPattern(formats, one)} kWh)`).join(""),
   };
   // The conditions under which a sentence may appear or be left out; null if the proof cannot tell.
   const conditions = {
@@ -244,7 +302,8 @@ export function statementValues(formats, proved) {
     Self: isCurrent ? name.normalize() === beneficiary.normalize() : null,
     Contribution: kind === "Contribution", ...scopeFacts(statement, redemption, sources),
     Estimated: statement.standingParts.some(({ notes }) => notes.includes("estimated")),
-    Refilled: statement.refills.length > 0, Sourced: sources.length > 0,
+    Noted: noted.length > 0, Sourced: sources.length > 0, Described: described.length > 0,
+    AllDescribed: described.length === devices.length,
   };
   for (const [condition, isTrue] of Object.entries(conditions)) {
     values[`is${condition}`] = isTrue === false ? "(?!)" : "";

@@ -1,4 +1,3 @@
-import Claims
 import Foundation
 import Gateway
 import Ledger
@@ -8,7 +7,6 @@ import Markup
 import Primitives
 import Wire
 
-/// The claim that a statement belongs to, and the claim ids of its readings.
 extension RedemptionPage {
     /// Tells the reader of an earlier report that it is no longer current.
     static func restatements(_ records: [RedemptionRecord]) -> HTML {
@@ -24,18 +22,5 @@ extension RedemptionPage {
                 ])
         }
         return sentences.isEmpty ? .empty : .notice(.sentences(sentences), .waiting)
-    }
-
-    /// Empty for a redemption without a claim.
-    func currentClaim(_ record: RedemptionRecord) -> HTML {
-        let id: String? = record.currentClaim?.hex ?? ClaimFile.id(in: record.value.purpose)
-        return id.map { HTML.code($0) } ?? .empty
-    }
-
-    /// The sheet has room for one id.
-    func firstClaimID(_ record: RedemptionRecord) -> HTML {
-        guard let id = record.claimIDs.first else { return .empty }
-        guard record.readings.count > 1 else { return .code(id.hex) }
-        return tr("{id}, and others on the web page", ["id": HTML.code(id.hex)])
     }
 }

@@ -17,9 +17,6 @@ struct RedemptionPage: Sendable {
     /// Devices that are described one by one.
     static let shownDevices = 3
 
-    /// Runs of further devices that fit on the sheet; beyond, its history lists them.
-    static let shownRuns = 24
-
     /// A row of the ranges takes as much of a sheet as a line of text.
     private static let lettersOfLine = 60
 
@@ -40,7 +37,7 @@ struct RedemptionPage: Sendable {
         let account: AccountID = .init(record.value.account)
         var name: String = try await gateway.account(account)?.value.legalName ?? ""
         if let proofs {
-            name = proofs.name
+            name = proofs.proved?.further.name ?? ""
             let agent: String = name.isEmpty ? account.description : name
             record.agent = name == record.value.beneficiary ? nil : agent
         }
@@ -54,6 +51,9 @@ struct RedemptionPage: Sendable {
         let note = HTML.note(
             RedemptionPage.finality, derived,
             address == nil ? .empty : tr("Anybody can check that, at the address above."))
+        let hasSerials: Bool = proofs?.proved?.statement.depth.hasHistory ?? true
+        let redeemed: RedeemedRanges = .init(
+            record: record, certificates: hasSerials ? generation.certificates : [])
         let history: HTML = .link(path + "/history", tr("History, devices and ids for auditors"))
         return Page(
             title: title,
@@ -63,8 +63,8 @@ struct RedemptionPage: Sendable {
                 \(HTML.warning(record.parts))\
                 \(Self.restatements([record]))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, generation, countries)))\
-                \(try await facts(record, generation, countries, name))\
-                \(try await rangeTable(record, generation))
+                \(try await facts(record, generation, countries, name, proofs))\
+                \(try await redeemed.table(gateway))
                 \(note)\(proofs?.html ?? .empty)</article>
                 \(downloads(record))<p class="note screen">\(history)</p>
 
@@ -98,7 +98,6 @@ struct RedemptionPage: Sendable {
         let extraLines =
             3 * record.parts.faults.amounts.count + generation.certificates.count
             + 3 * record.restatements.count
-            + min(DeviceRanges(generation.devices).runs.count, RedemptionPage.shownRuns) / 6
         // What stands in the sentence as well counts twice.
         let texts =
             [name, name, value.beneficiary, value.purpose]

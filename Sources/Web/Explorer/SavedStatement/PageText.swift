@@ -47,8 +47,8 @@ struct PageText {
     private(set) var scripts: [String] = []
     private(set) var language: String?
     private(set) var statedChecksum: String?
-    /// The proof of the redeemer's account, in base64.
-    private(set) var accountProof: String?
+    /// The proofs of the redeemer's account and of devices, in base64.
+    private(set) var furtherProofs: [String] = []
     private(set) var proofFormat: Int = 0
     private var open: [Element] = []
     private var cells: [String] = [""]
@@ -90,7 +90,7 @@ struct PageText {
         if groups[1] == "", let script = groups[2] {
             scripts.append(Digest.sha256(Array(script.utf8)).hex)
         }
-        if groups[1] == " type=\"text/plain\"" { accountProof = groups[2] }
+        if groups[1] == " type=\"text/plain\"" { furtherProofs.append(groups[2] ?? "") }
         if let format = groups[1].flatMap({ Int($0.filter(\.isNumber)) }) { proofFormat = format }
         guard let name = groups[4] else { return }
         guard groups[3] == "" else { return try end(name) }

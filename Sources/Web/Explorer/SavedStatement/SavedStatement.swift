@@ -4,8 +4,8 @@ package import Verifier
 
 /// Compares what a saved statement shows with what its embedded proof says.
 ///
-/// Every element and every line must fit ``StatementRules``. A proof has no details of devices, so
-/// a checksum of the whole text shows edits to those.
+/// Every element and every line must fit ``StatementRules``. A checksum of the whole text also
+/// shows edits to the node's notices and to the words around the sheet.
 package struct SavedStatement {
     /// The result of a check that found something.
     package enum Finding {
@@ -51,13 +51,6 @@ package struct SavedStatement {
         return document[..<end.lowerBound] + Array(element.utf8) + document[end.lowerBound...]
     }
 
-    /// The legal name that an account's proof shows; nil unless that proof holds.
-    static func name(of id: AccountID, provedBy proof: [UInt8], genesis: [UInt8]) -> String? {
-        let account: ProofStatement.Account? =
-            ProofCheck.report(on: proof, genesis: genesis).statement?.account
-        return account?.id == id ? account?.legalName : nil
-    }
-
     private init(_ page: PageText, _ statement: ProofStatement, _ genesis: [UInt8]) throws {
         guard case .redemption(let entry) = statement.subject,
             let redemption = statement.redemptions.first(where: { $0.entry == entry })
@@ -81,18 +74,21 @@ package struct SavedStatement {
         if needsChecksum, page.statedChecksum == nil {
             throw PageDifference("its checksum was removed")
         }
-        let name: String? = try page.accountProof.map { text in
-            let proof: [UInt8] = Array(Data(base64Encoded: text) ?? Data())
-            guard let name = Self.name(of: redemption.account, provedBy: proof, genesis: genesis)
-            else { throw PageDifference("the proof of its redeemer's name does not hold") }
-            return name
+        var further: FurtherProofs = .init(of: statement, by: redemption.account)
+        guard page.furtherProofs.count <= FurtherProofs.limit else {
+            throw PageDifference("it has too many proofs")
+        }
+        for text in page.furtherProofs {
+            guard further.add(Array(Data(base64Encoded: text) ?? Data()), genesis: genesis) else {
+                throw PageDifference("the proof of its redeemer or of its devices does not hold")
+            }
         }
         self.page = page
         lines = rules.lines.merging(wording.lines) { _, own in own }
         values = StatementValues(
             statement: statement, redemption: redemption,
             genesis: try FoundingDocument(parsing: genesis), formats: formats, page: page,
-            name: name ?? "")
+            further: further)
         placeholders = values.all
     }
 

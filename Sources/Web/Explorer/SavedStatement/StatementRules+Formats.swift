@@ -1,5 +1,7 @@
 import Foundation
 import Primitives
+import Verifier
+import Wire
 
 /// Patterns for every true way to write a value.
 extension StatementRules.Formats {
@@ -18,6 +20,33 @@ extension StatementRules.Formats {
             }
             return String(format: "\\x%02X", scalar.value)
         }.joined()
+    }
+
+    /// Any text whose numbers all occur in these texts.
+    static func text(withNumbersOf texts: [String]) -> String {
+        let runs: [String] = texts.flatMap { text in
+            text.unicodeScalars.split { !("0"..."9").contains($0) }.map { String($0) }
+        }
+        return "(?:[^0-9\\t]|(?:\(Set(runs).sorted().joined(separator: "|")))(?![0-9]))*"
+    }
+
+    /// `Rooftop of 5 kW (School), commissioned 1 March 2021 (D1)`.
+    func description(of revision: DeviceRevision) -> String {
+        func label(_ number: Int, in labels: [String]) -> String {
+            Self.literal(labels[labels.indices.contains(number) ? number : 0])
+        }
+        let details: ProtoDeviceDetails = revision.details
+        let watts: UInt64 = details.capacityWatts
+        let offTaker: String = label(details.offTaker.rawValue, in: offTakers)
+        let day: CivilDay = .init(revision.commissioned)
+        return Self.filled(
+            device,
+            [
+                "kind": label(details.kind.rawValue, in: deviceKinds),
+                "capacity": watts < 1_000 ? "\(watts) W" : "\(thousandths(watts)) kW",
+                "offTaker": offTaker.isEmpty ? "" : " \\(\(offTaker)\\)",
+                "day": "(?:\(period(day, day)))", "id": revision.device.description,
+            ])
     }
 
     func number(_ value: UInt64) -> String {

@@ -32,6 +32,11 @@ struct StatementRules: Decodable, Sendable {
         /// The label and the explanation of each grade.
         let grades: [String: [String]]
         let countries: [String: [String]]
+        /// The description of a device.
+        let device: String
+        /// Labels by their numbers in the state.
+        let deviceKinds: [String]
+        let offTakers: [String]
     }
 
     let tokens: [String]

@@ -5,7 +5,8 @@ import Wire
 
 /// The patterns that a proof gives to the placeholders of a statement's lines.
 ///
-/// A fact that a proof's version or depth omits gets a pattern that any value fits.
+/// A page with a checksum may not show a fact that its proofs omit. In earlier pages, any value
+/// fits.
 struct StatementValues {
     private typealias Formats = StatementRules.Formats
     private static let anything: String = "[^\\t]+"
@@ -16,8 +17,7 @@ struct StatementValues {
     let genesis: FoundingDocument
     let formats: StatementRules.Formats
     let page: PageText
-    /// The redeemer's legal name; empty unless the page proves it.
-    let name: String
+    let further: FurtherProofs
 
     var all: [String: String] {
         let last: Timestamp = .init(max(redemption.end.rawValue, 1) - 1)
@@ -37,6 +37,9 @@ struct StatementValues {
             "genesis": genesis.network.hex, "decimalMark": Formats.literal(formats.decimalMark),
             "name": isCurrent ? provedName ?? "(?!)" : ".+",
             "agent": isCurrent ? provedName ?? redemption.account.description : ".+",
+            "described": described, "notedAmounts": notedAmounts,
+            "allDevices": formats.number(deviceCount),
+            "moreDevices": formats.number(moreDevices),
             "mostKWh": formats.atMost("\(statement.kilowattHours)"),
             "mostWh": formats.atMost("\(statement.kilowattHours)000"),
         ]
@@ -60,6 +63,10 @@ struct StatementValues {
     }
 
     private var isCurrent: Bool { page.statedChecksum != nil }
+    private var name: String { further.name }
+    private var sources: [ProofStatement.Source] { statement.allSources }
+    private var deviceCount: UInt64 { UInt64(Set(sources.map(\.device)).count) }
+    private var moreDevices: UInt64 { deviceCount - UInt64(further.devices.count) }
 
     /// The facts that decide which sentences a page needs; nil if the proof cannot tell.
     private var facts: [String: Bool?] {
@@ -71,8 +78,9 @@ struct StatementValues {
             "Self": isCurrent ? name == redemption.beneficiary : nil,
             "Contribution": ClaimFile.isContribution(redemption.purpose),
             "OutsideMarket": isOutsideMarket, "OutsidePeriod": isOutsidePeriod,
-            "Estimated": isEstimated, "Refilled": !statement.refills.isEmpty,
-            "Sourced": !sources.isEmpty,
+            "Estimated": isEstimated, "Noted": !statement.notedAmounts.isEmpty,
+            "Sourced": !sources.isEmpty, "Described": !further.revisions.isEmpty,
+            "AllDescribed": moreDevices == 0,
         ]
     }
 
@@ -97,18 +105,33 @@ struct StatementValues {
         return year > period.upperBound ? true : nil
     }
 
-    /// The cell with the registry's numbers, which also has names that the proof lacks.
+    /// The cell with the registry's numbers. Earlier pages have names in it that the proof lacks.
     private func serials(of range: DRECRange) -> String {
-        guard statement.depth.hasHistory else { return "(?:\\t[^\\t]*)?" }
-        var needed: [String] = statement.certificates.filter { $0.issued != nil }.flatMap { one in
+        guard statement.depth.hasHistory else { return isCurrent ? "" : "(?:\\t[^\\t]*)?" }
+        let numbers: [String] = statement.certificates.filter { $0.issued != nil }.flatMap { one in
             (range.intersection(one.run.range).map { [$0.first, $0.last] } ?? []).map { serial in
                 let place: UInt64 = serial.rawValue - one.run.range.first.rawValue
-                return "(?<![0-9])\(one.number &+ place / WattHours.drecsPerEAC)(?![0-9])"
+                return String(one.number &+ place / WattHours.drecsPerEAC)
             }
         }
-        guard !needed.isEmpty else { return "" }
+        guard !numbers.isEmpty else { return "" }
+        var needed: [String] = numbers.map { "(?<![0-9])\($0)(?![0-9])" }
         if statement.registryRetirements.isEmpty { needed.append(formats.unretired) }
-        return "\\t" + needed.map { "(?=.*\($0))" }.joined() + "[^\\t]*"
+        let names: [String] =
+            statement.certificates.flatMap { [$0.registry, $0.block] }
+            + statement.registryRetirements.map(\.id)
+        let text: String = isCurrent ? Formats.text(withNumbersOf: numbers + names) : "[^\\t]*"
+        return "\\t" + needed.map { "(?=.*\($0))" }.joined() + text
+    }
+
+    private var notedAmounts: String {
+        statement.notedAmounts.map { "(?=.*\\t\(formats.number($0.kilowattHours)) kWh)" }.joined()
+    }
+
+    /// A cell for each device that has a proof.
+    private var described: String {
+        further.devices.map { "\\t(?:\($0.map(formats.description).joined(separator: "|")))" }
+            .joined()
     }
 
     private var purpose: String {
@@ -130,7 +153,7 @@ struct StatementValues {
     }
 
     private var origins: String {
-        guard let projects else { return "[^0-9\\t]+" }
+        guard let projects else { return isCurrent ? "(?!)" : "[^0-9\\t]+" }
         return Set(projects.map(\.country)).sorted().map(formats.country)
             .joined(separator: formats.separator)
     }
@@ -145,7 +168,7 @@ struct StatementValues {
     }
 
     private var grade: String {
-        guard let projects else { return Self.anything }
+        guard let projects else { return isCurrent ? "(?!)" : Self.anything }
         var amounts: [String: UInt64] = [:]
         for (project, range) in zip(projects, statement.ranges) {
             amounts["\(project.grade)", default: 0] &+= range.count
@@ -156,14 +179,6 @@ struct StatementValues {
         }.joined(separator: "; ")
     }
 
-    /// The readings, if they are all that ever backed the D-RECs. Otherwise a node lists others.
-    private var sources: [ProofStatement.Source] {
-        let isChanged: Bool =
-            statement.worst?.verdict.isFault == true || !statement.refills.isEmpty
-            || statement.sources.contains(where: \.isWithdrawn)
-        return isChanged ? [] : statement.sources
-    }
-
     private var device: String {
         sources.isEmpty
             ? "D[0-9]+" : statement.sourceDevices.map(\.description).joined(separator: "|")
@@ -171,12 +186,14 @@ struct StatementValues {
 
     /// Pages show UTC days or the device's own, whose time zone the ledger does not know.
     private var generated: String {
-        guard let start = sources.map(\.wholeWindow.lowerBound).min(),
-            let end = sources.map(\.wholeWindow.upperBound).max()
-        else { return Self.anything }
+        guard let period = statement.generationPeriod else {
+            return isCurrent ? "(?!)" : Self.anything
+        }
+        let (start, end) = (period.lowerBound, period.upperBound)
         var firsts: [CivilDay?] = [start, start + 14 * Self.hour].map { CivilDay(Timestamp($0)) }
-        // A counter's reading may have been cut at midnight, and its record has no start.
-        if start.isMultiple(of: Timestamp.secondsPerDay) { firsts.append(nil) }
+        // Earlier pages show the start of a counter's reading that was cut at midnight, which its
+        // record lacks.
+        if !isCurrent, start.isMultiple(of: Timestamp.secondsPerDay) { firsts.append(nil) }
         let lasts: [CivilDay] = [1, 13 * Self.hour].map { CivilDay(Timestamp(end - min(end, $0))) }
         return firsts.flatMap { first in lasts.map { formats.period(first, $0) } }
             .joined(separator: "|")
