@@ -20,7 +20,7 @@ struct ProofFormOptions: ParsableArguments {
         inversion: .prefixedNo,
         help: """
             With --proof: prove the country, which drec before 0.7.0 cannot verify. By default, \
-            only for redemptions made under rules 7.
+            only for redemptions made under rules 7. Proofs of format 6 or later always have it.
             """)
     var country: Bool?
 
