@@ -170,6 +170,7 @@ class SetTests(Rooftops):
         self.assertEqual(self.summary("registry", "request", "--all", "--programme", "3", *owner), {"requested": 2})
         self.assertNotIn("issued", self.summary(*issue))
 
+    @pytest.mark.slow
     def test_each_step_of_a_month_happens_once_although_its_answer_is_lost(self):
         owner = self.account("developer")
         names, _ = self.fleet("lost", 3, owner)

@@ -141,6 +141,7 @@ class ForgedReportTests(ClaimNetwork):
                 ("not a proof of devices", "devices", [page])):
             self.check(reason, "proofs", zipped(with_parts(self.unbound, kind, parts)), reason)
 
+    @pytest.mark.slow
     def test_the_heads_of_the_proofs_are_at_most_a_day_apart(self):
         key = (self.genesis.parent / "keys/node-0/vote.key").read_bytes()
         earliest = min(verify_proofs.Proof(raw, self.genesis.read_bytes()).run().head["time_milliseconds"] // 1000

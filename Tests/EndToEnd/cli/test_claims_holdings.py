@@ -117,6 +117,7 @@ class ClaimHoldingsTests(ClaimNetwork):
         report = self.claim(hours("Nairobi,KEN", "2026-06-01T00:00Z", [2000] * 24))
         self.assertHas(report["total"], matched=10_000, hourly=3000)
 
+    @pytest.mark.slow
     def test_one_range_of_more_than_1024_lots_takes_two_redemptions(self):
         self.plant("roof")
         series, self.holder = self.generate("roof,2025-06-01,2025-08-01,1030000\n"), self.account("buyer")
@@ -221,6 +222,7 @@ class ClaimHoldingsTests(ClaimNetwork):
         self.holder = buyer
         self.assertHas(self.claim(use)["total"], matched=5000, hourly=4000)
 
+    @pytest.mark.slow
     def test_the_hour_that_a_reservation_cuts_from_a_daily_reading_is_no_sunshine_at_night(self):
         device, self.holder = self.plant("roof"), self.account("buyer")
         self.drec("reservation", "ask", "--devices", device, "--from", "2026-06-01T23:00:00Z", "--through", SOON,

@@ -149,6 +149,7 @@ class ReplacingTests(Corrections):
         self.assertIn("drec readings withdraw", refused[0]["reason"])
         self.assertEqual((len(refused), self.recorded(), self.log_size()), (30 * 288, [9_000_000], size))
 
+    @pytest.mark.slow
     def test_corrections_of_large_entries_take_few_transactions(self):
         start, step = datetime.datetime(2023, 6, 1), datetime.timedelta(minutes=5)
 

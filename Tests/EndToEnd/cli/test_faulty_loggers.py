@@ -10,6 +10,7 @@ import os
 import random
 import re
 
+import pytest
 from harness.faulty_loggers import LOGGERS, PLACES, Plant
 from harness.running_network import REFUSED, RunningNetwork, recorded_energy
 from harness.settings import IS_LARGE, ROOT, SEED
@@ -116,12 +117,14 @@ class FaultyLoggerTests(RunningNetwork):
     def test_days(self):
         self.check("days")
 
+    @pytest.mark.slow
     def test_hourly_counters(self):
         self.check("hourly counter")
 
     def test_daily_counters(self):
         self.check("daily counter")
 
+    @pytest.mark.slow
     def test_counters_of_the_day(self):
         self.check("counter of the day")
 

@@ -4,6 +4,7 @@ import json
 import pathlib
 import signal
 
+import pytest
 import verify_proofs
 from harness import processes
 from harness.claims import ClaimNetwork, hours, nairobi
@@ -237,6 +238,7 @@ class GradeTests(ClaimNetwork):
             self.network.start()
         self.network.run(*arguments, check=False)
 
+    @pytest.mark.slow
     def test_kills_during_an_approval_a_recall_and_a_replacement_end_as_one_run(self):
         invented, real = (self.plant(name, "--capacity-kw", "250") for name in ("invented", "real"))
         for name in ("invented", "real"):
@@ -268,6 +270,7 @@ class GradeTests(ClaimNetwork):
         self.assertEqual(found, [(1, "confirmed"), (256, "confirmed")])
         self.assertEqual(self.available(self.owner), 257)
 
+    @pytest.mark.slow
     def test_two_recalls_that_share_a_certificate_are_both_confirmed(self):
         plants = [self.plant(name) for name in ("east", "west")]
         self.submit_days("east", 1, [2500])

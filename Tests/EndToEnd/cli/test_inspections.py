@@ -3,6 +3,7 @@
 import json
 import pathlib
 
+import pytest
 import verify_inspections
 from harness import processes
 from harness.claims import ClaimNetwork, hours, nairobi
@@ -59,6 +60,7 @@ class InspectionTests(ClaimNetwork):
     def page(self, drecs):
         return self.network.get(f"/drecs/{drecs}")[1].decode()
 
+    @pytest.mark.slow
     def test_the_frame_is_the_energy_of_the_period_at_the_draw(self):
         roof, shed, ghost = (self.plant(name) for name in ("roof", "shed", "ghost"))
         self.submit_days("roof", "2026-05-31", [7_000, 30_000, 30_000])

@@ -4,6 +4,7 @@ import datetime
 import json
 import random
 
+import pytest
 from harness.running_network import REFUSED, RunningNetwork
 
 SUN = [0.3, 1.4, 3.1, 5.2, 7.4, 8.1, 8.3, 7.2, 5.6, 3.3, 1.2, 0.4]
@@ -164,6 +165,7 @@ class TimeZoneTests(RunningNetwork):
         self.submit(text, "--timestamp", "end", "--replace")
         self.assertEqual([start[8:10] for start, _ in self.recorded()], ["01", "02", "03", "04", "05"])
 
+    @pytest.mark.slow
     def test_a_shift_is_followed_through_summer_time_and_beyond_a_batch(self):
         chance = random.Random(1)
         first = datetime.datetime(2024, 1, 1, 6)

@@ -129,6 +129,7 @@ class Changes(NetworkTestCase):
 
 
 class AuthorityTests(Changes):
+    @pytest.mark.slow
     def test_authorities_come_change_keys_and_go_while_a_client_writes(self):
         self.add_a_fifth()
         self.rotate_a_key()

@@ -60,6 +60,7 @@ def test_a_member_fails_while_a_removal_waits():
     assert south.sign(change + "Agreed").stdout == same.stdout
 
 
+@pytest.mark.slow
 def test_a_suspension_names_its_author_and_a_removed_member_gets_no_document():
     network = Consortium(["first", "south", "east", "west"], with_observers=["south"])
     first, south, east, west = network.members.values()

@@ -111,6 +111,7 @@ class DocumentTests(NetworkTestCase):
         self.assertEqual(self.holders(pieces), set(self.network.nodes))
         return page, path, pieces
 
+    @pytest.mark.slow
     def test_a_replaced_or_withdrawn_page_leaves_every_disk_even_after_an_outage_or_a_restore(self):
         page, _, first = self.publish(self.south, "Akinyi reads at night")
         _, photo, second = self.publish(self.north, "Otieno teaches here", "--project", page, "--remove-photos", "1")
@@ -219,6 +220,7 @@ class DocumentTests(NetworkTestCase):
     def test_a_half_is_replaced_if_its_holder_lost_its_documents(self):
         self.check_that_halves_are_replaced(self.lose_documents)
 
+    @pytest.mark.slow
     def test_a_half_is_replaced_if_its_holder_never_seemed_disconnected(self):
         self.check_that_halves_are_replaced(lambda holder: self.lose_documents_unnoticed(holder, self.east))
 

@@ -8,6 +8,7 @@ import signal
 import socket
 import threading
 
+import pytest
 from harness.event_listener import Listener
 from harness.processes import PATIENCE
 from harness.running_network import RunningNetwork
@@ -124,6 +125,7 @@ class EventTests(RunningNetwork):
         # Another block may have come since.
         self.assertEqual(self.all_ids()[len(before):][:len(heard)], heard)
 
+    @pytest.mark.slow
     def test_listeners_that_are_gone_take_nobody_s_place(self):
         # More than there may be, none of which hears anything.
         for _ in range(1_100):
@@ -157,6 +159,7 @@ class EventTests(RunningNetwork):
             self.assertEqual((listener.status, body["code"]), (400, code))
             self.assertEqual(body["errors"][0]["parameter"], "Last-Event-ID")
 
+    @pytest.mark.slow
     def test_a_quiet_stream_shows_that_it_lives_and_where_it_is(self):
         def head():
             return json.loads(self.network.get("/v1/status")[1])["height"]

@@ -138,6 +138,7 @@ class Clocks:
         with open(os.path.join(directory, "net", "genesis.json"), encoding="utf-8") as file:
             return json.load(file)["founded"]
 
+    @pytest.mark.slow
     @unittest.skipUnless(COMPILER and sys.platform == "linux", "a C compiler makes the clock wrong")
     def test_a_wrong_clock_stops_nobody_and_moves_no_block(self):
         folder = processes.folder("drec-clock-")  # the loader knows no spaces
@@ -269,6 +270,7 @@ class Garbage:
                 pass
         self.assert_unharmed(node, before)
 
+    @pytest.mark.slow
     @unittest.skipUnless(shutil.which("openssl"), "openssl makes the certificate")
     def test_those_that_are_slow(self):
         node = self.chance.choice(self.authorities)

@@ -162,6 +162,7 @@ class LinkTests(NetworkTestCase):
         if self.obstacle:
             self.skipTest(f"a proxy cannot do this: {self.obstacle}")
 
+    @pytest.mark.slow
     def test_one_cut_off_catches_up(self):
         for refusing in (False, True):
             with self.subTest(refusing=refusing):
@@ -181,6 +182,7 @@ class LinkTests(NetworkTestCase):
                     writers.await_more()
                 self.ledger.audit(self)
 
+    @pytest.mark.slow
     def test_halves_wait_for_each_other(self):
         left, right = self.choose(2)
         with Writers(self.ledger, self.authorities) as writers:
@@ -195,6 +197,7 @@ class LinkTests(NetworkTestCase):
             writers.await_more()
         self.ledger.audit(self)
 
+    @pytest.mark.slow
     def test_two_that_do_not_reach_each_other_go_on_through_the_others(self):
         (one, two), _ = self.choose(2)
         for pair in ((one.name, two.name), (two.name, one.name)):
@@ -203,6 +206,7 @@ class LinkTests(NetworkTestCase):
             writers.await_more(5)
         self.ledger.audit(self)
 
+    @pytest.mark.slow
     def test_links_that_flap_delay_and_lose_nothing(self):
         links = list(self.network.links.values())
         with Writers(self.ledger, self.authorities) as writers:

@@ -50,6 +50,7 @@ class CheckpointTests(LogNetwork):
             unchanged += 1
         self.assertGreater(refused, unchanged)
 
+    @pytest.mark.slow
     def test_3_tiles_and_entries_have_the_signed_root(self):
         source = self.network.authorities[2]
         first = self.checkpoint(source, 1)

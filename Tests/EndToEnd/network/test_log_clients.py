@@ -152,6 +152,7 @@ class GoClient:
         return self.run("proof", path, base64.b64encode(entry).decode())
 
 
+@pytest.mark.slow
 class ClientTests(LogNetwork):
     ENTRIES = 260  # more than one tile
 
@@ -230,7 +231,6 @@ class ClientTests(LogNetwork):
                 file.write(tile)
             client.watch(f"{site.base}/log", self.older)
 
-    @pytest.mark.slow
     def test_what_a_liar_alters_is_found(self):
         size = int(self.note.split("\n")[1])
         lies = [(tile_path(0, 0, 256), flip(7)), (tile_path(0, 1, size - 256), flip(-1)),
@@ -262,7 +262,6 @@ class ClientTests(LogNetwork):
         for client in self.strangers:
             self.refused(client.watch, log_of(self.source))
 
-    @pytest.mark.slow
     def test_a_tlog_proof_shows_any_entry(self):
         size = int(self.note.split("\n")[1])
         for index in (0, 1, 2, 127, 128, 254, 255, 256, size - 2, size - 1):

@@ -30,6 +30,7 @@ pytestmark = pytest.mark.heavy
 class Losses:
     """Processes that end, stand still, or lose their files."""
 
+    @pytest.mark.slow
     def test_the_loss_of_one_stops_nobody(self):
         for harm, end in ((Node.kill, None), (Node.pause, Node.resume)):
             with self.subTest(harm=harm.__name__):
@@ -46,6 +47,7 @@ class Losses:
                     writers.await_more()
                 self.ledger.audit(self)
 
+    @pytest.mark.slow
     def test_the_loss_of_two_stops_finality_until_one_is_back(self):
         for harm, end in ((Node.kill, None), (Node.pause, Node.resume)):
             with self.subTest(harm=harm.__name__):
@@ -118,6 +120,7 @@ class Losses:
             writers.await_more()
         self.ledger.audit(self)
 
+    @pytest.mark.slow
     def test_an_authority_without_its_record_of_votes_does_not_sign(self):
         (lost,), rest = self.choose(1)
         with Writers(self.ledger, rest) as writers:

@@ -101,6 +101,7 @@ class FileTests(unittest.TestCase):
         self.assertEqual(done.returncode, 2, done.stderr)
         return done.stderr
 
+    @pytest.mark.slow
     def test_a_stopped_chain_is_one_file_and_an_older_one_is_refused(self):
         old = self.run_with(3, 0)
         self.assertFalse(os.path.exists(self.chain + "-wal"))

@@ -160,6 +160,7 @@ class StatusTests(unittest.TestCase):
         for node in (other, observer):
             poll(node.account, lambda: self.told(node)[0] == "all is well")
 
+    @pytest.mark.slow
     def test_a_node_that_is_behind_says_so(self):
         """It knows of a final block and gets no good one from the only authority that is there."""
         observer, (first, *others) = self.network.nodes[-1], self.network.authorities
@@ -202,6 +203,7 @@ class StatusTests(unittest.TestCase):
             200, ["ok", "warning: this authority is not signing at the moment"]))
         self.assertIn("not signing", self.page(lost, "/"))
 
+    @pytest.mark.slow
     def test_a_stall_is_told_to_everybody(self):
         rest, away = self.network.authorities[:2], self.network.authorities[2:]
         away[1].kill()

@@ -58,6 +58,7 @@ class OpenAPIConformance(RunningNetwork):
         self.assertTrue(made, told)
         print(f"{address}: {tested} operations, {made.group(1)} test cases")
 
+    @pytest.mark.slow
     def test_the_public_port(self):
         self.conform(f"http://127.0.0.1:{self.network.public}")
 

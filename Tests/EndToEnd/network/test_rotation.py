@@ -42,6 +42,7 @@ def start(names):
     return network, south
 
 
+@pytest.mark.slow
 def test_a_node_with_the_replaced_key_says_that_it_does_not_sign():
     network, south = start(["first", "south", "east", "west"])
     rotate(network, south, "member/keys/tls.key")

@@ -92,6 +92,7 @@ def check_widths(urls, cookies):
         browser.close()
 
 
+@pytest.mark.slow
 def test_three_members_replace_a_stolen_initiative():
     members = Consortium()
     drec, observer = members.drec, members.observer

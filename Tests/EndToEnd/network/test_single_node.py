@@ -106,6 +106,7 @@ class NodeProcessTests(unittest.TestCase):
         network.start()
         self.audit(network, acknowledged)
 
+    @pytest.mark.slow
     @pytest.mark.root
     @unittest.skipUnless(os.geteuid() == 0 and shutil.which("mount"), "needs root for a tmpfs")
     def test_a_full_disk_is_told_and_survived(self):
@@ -268,6 +269,7 @@ class StoppingTests(unittest.TestCase):
 
     @unittest.skipUnless(sys.platform == "linux" and (shutil.which("cc") or shutil.which("clang")),
                          "a C compiler makes the disk hang")
+    @pytest.mark.slow
     def test_a_disk_that_hangs_is_not_waited_for(self):
         source, shim, flag = (
             os.path.join(self.folder, name) for name in ("disk.c", "disk.so", "hangs"))

@@ -172,6 +172,7 @@ def start_from_snapshot(site):
     return late
 
 
+@pytest.mark.slow
 def test_every_route_is_right_or_names_the_missing_history():
     site = PortalCluster(1)
     whole, split = reversed(build(site))

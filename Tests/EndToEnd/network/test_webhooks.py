@@ -9,6 +9,7 @@ import time
 
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
+import pytest
 from standardwebhooks import Webhook, WebhookVerificationError
 
 from harness.event_listener import Listener
@@ -78,6 +79,7 @@ class WebhookTests(RunningNetwork):
         self.assertEqual(receiver.posts, [])
         receiver.close()
 
+    @pytest.mark.slow
     def test_a_target_whose_answer_has_no_end_is_told_of_the_next_event(self):
         stop = threading.Event()
 

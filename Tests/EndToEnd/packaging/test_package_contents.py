@@ -39,6 +39,7 @@ def tree(package):
     return unpack(package)
 
 
+@pytest.mark.slow
 class TestContents:
     def test_help_and_documents_are_where_debian_has_them(self, tree):
         for path in ("bash-completion/completions/drec", "man/man1/drec.1.gz", "drec/watch/alerts.yml",
@@ -60,7 +61,6 @@ class TestContents:
         listed, = bill["metadata"]["component"]["hashes"]
         assert listed["content"] == hashlib.sha256((tree / "usr/bin/drec").read_bytes()).hexdigest()
 
-    @pytest.mark.slow
     def test_the_program_names_a_function_and_the_second_package_finds_its_line(self, package, tree):
         require_tools("gdb")
         program = tree / "usr/bin/drec"
@@ -72,7 +72,6 @@ class TestContents:
                        "-iex", f"set debug-file-directory {debug_folder}", "-ex", f"info line *0x{address}", program)
         assert re.search(r'Line [1-9]\d* of ".*Sources/Core/Merkle/.*\.swift"', found), found
 
-    @pytest.mark.slow
     def test_lintian_has_no_complaint_without_a_reason(self, package):
         require_tools("lintian")
         excused = [] if READY_PACKAGE else ["--suppress-tags", ",".join(TRIAL_TAGS)]

@@ -60,6 +60,7 @@ def package(clone, *arguments, **options):
     return processes.run([clone / "Network/package", *arguments], timeout=3 * PATIENCE, **options)
 
 
+@pytest.mark.slow
 def test_a_rebuild_is_the_same_unless_the_publisher_changed_the_sources(clone):
     if not shutil.which("bwrap") or processes.run(["bwrap", "--unshare-all", "--unshare-user", "--ro-bind", "/", "/",
                                                    "--proc", "/proc", "true"]).returncode:

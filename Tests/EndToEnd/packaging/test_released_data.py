@@ -55,7 +55,8 @@ def test_a_saved_proof_holds_for_its_network_only(proof):
 
 
 @pytest.mark.parametrize(("statement", "genesis"), [
-    *((f"{version}/proofs/statement.html", f"{version}/genesis.json") for version in VERSIONS),
+    *(pytest.param(f"{version}/proofs/statement.html", f"{version}/genesis.json", marks=pytest.mark.slow)
+      for version in VERSIONS),
     ("statement-0.12.0.html", "statement-0.12.0.genesis.json")])
 def test_a_saved_statement_holds_only_unedited(statement, genesis, tmp_path):
     page, path = (RELEASED / statement).read_bytes(), tmp_path / "statement.html"
@@ -94,6 +95,7 @@ def stored_profiles(node):
         return dict(file.execute("SELECT root, json FROM profile"))
 
 
+@pytest.mark.slow
 def test_kills_during_the_migrations_lose_nothing(folder):
     network = ReleasedNetwork("0.6.0", folder)
     node = network.nodes[0]

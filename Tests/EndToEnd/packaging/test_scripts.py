@@ -76,6 +76,7 @@ def test_the_demo_runs_to_its_end_and_leaves_nothing(folder):
     assert (running_in(folder), os.listdir(folder)) == ([], [])
 
 
+@pytest.mark.slow
 @pytest.mark.heavy
 def test_the_tutorial_works_and_its_pictures_can_be_retaken(folder):
     taken = folder / "pictures"
@@ -88,6 +89,7 @@ def test_the_tutorial_works_and_its_pictures_can_be_retaken(folder):
     assert (new["mediaType"], set(new)) == (saved["mediaType"], set(saved)), "Run Tests/run --pictures."
 
 
+@pytest.mark.slow
 @pytest.mark.heavy
 def test_ctrl_c_in_the_demo_stops_its_nodes(folder):
     demo = processes.start([DEMO], env=demo_environment(folder), stdout=subprocess.PIPE, stderr=subprocess.PIPE,
@@ -205,6 +207,7 @@ def test_a_failed_update_is_reported_but_stops_no_installation_that_works(clone)
     assert "The build began." in errors
 
 
+@pytest.mark.slow
 def test_an_unreachable_package_index_is_named_before_the_build(clone):
     result = clone.run("Tests/run", PIP_CONFIG_FILE=os.devnull, PIP_FIND_LINKS="", PIP_EXTRA_INDEX_URL="",
                        PIP_INDEX_URL=f"http://127.0.0.1:{processes.free_port()}/simple", no_proxy="127.0.0.1")

@@ -10,6 +10,7 @@ import re
 import urllib.parse
 import urllib.request
 
+import pytest
 from harness import manual, reference
 from harness.manual import MANUAL
 from harness.portal_browser import PortalWalk
@@ -259,6 +260,7 @@ class ServedManualTests(PortalWalk):
         self.assertLess(len(refused.stderr), 400)
         self.assertNotIn("\x1b", refused.stderr)
 
+    @pytest.mark.slow
     def test_a_reader_finds_a_page_on_a_phone_and_at_a_desk(self) -> None:
         for size, page in self.small_and_large():
             page.goto(f"{self.home}/manual")

@@ -32,6 +32,7 @@ def story():
     return AggregatorJourney(network, people)
 
 
+@pytest.mark.slow
 def test_the_pages_after_six_weeks(story):
     story.play(6)
     pages = {
@@ -56,6 +57,7 @@ def test_the_pages_after_six_weeks(story):
                 user.look(f"payg-{who}-{number}")
 
 
+@pytest.mark.slow
 def test_the_limits_of_a_standing_approval(story):
     def queue():
         lines = story.node.drec("review queue --json" + story.people["auditor"]).stdout.splitlines()
@@ -84,6 +86,7 @@ def test_the_limits_of_a_standing_approval(story):
     assert queue() == {story.papers["IND"], story.papers["HTI"]}
 
 
+@pytest.mark.slow
 def test_every_row_is_accounted_for(story):
     story.three_clients_join()
     story.network.pass_days(60)
@@ -141,6 +144,7 @@ def test_the_guide(story):
     assert story.items("/v1/documents?kind=page")
 
 
+@pytest.mark.slow
 def test_a_corrected_payment_counts_once(story):
     story.three_clients_join()
     story.network.pass_days(60)
@@ -174,6 +178,7 @@ def test_a_corrected_payment_counts_once(story):
     assert list(withdraw(422, confirmed="yes")["fields"]) == ["from"]
 
 
+@pytest.mark.slow
 def test_a_changed_payment_moves_the_days_of_later_ones(story):
     story.three_clients_join()
     story.network.pass_days(30)
@@ -210,6 +215,7 @@ def test_a_changed_payment_moves_the_days_of_later_ones(story):
     poll(lambda: str(story.periods(by_hand)), lambda: has_days(by_hand, 1, 11))
 
 
+@pytest.mark.slow
 def test_a_recall_ends_a_standing_approval(story):
     story.three_clients_join()
     story.network.pass_days(40)

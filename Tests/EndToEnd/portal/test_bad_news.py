@@ -4,6 +4,7 @@ import datetime
 import json
 import re
 
+import pytest
 from harness.kill_steps import build_library
 from harness.page_text import words
 from harness.portal_browser import PortalWalk
@@ -33,6 +34,7 @@ class TodaysStanding(PortalWalk):
 
 
 class AttestedTests(TodaysStanding):
+    @pytest.mark.slow
     def test_a_proof_is_out_of_date_once_its_numbers_are_cancelled_or_its_energy_is_replaced(self):
         _, owner = self.register("developer")
         project, people = self.attested_project(owner)
@@ -187,6 +189,7 @@ class BadNewsTests(TodaysStanding):
         self.assertEqual(summary["result"]["waitingWattHours"], 1_500_000)
         self.assertEqual(summary["pausedByRecalls"], [int(recall)])
 
+    @pytest.mark.slow
     def test_a_forward_sale_of_a_paused_device_is_refused_before_anything_is_sent(self):
         self.sell()
         terms = ("--price", "20", "--currency", "EUR", "--future-energy", "yes", "--consent", "yes")
@@ -231,6 +234,7 @@ class BadNewsTests(TodaysStanding):
         self.drec("review", "approve", papers, "--yes", *self.confirmer)
         self.assertEqual(self.get(f"/v1/devices/{self.ghost}")["coverage"]["capacityWatts"], 200_000)
 
+    @pytest.mark.slow
     def test_a_paid_sale_is_delivered_with_its_marks_and_its_proof_holds(self):
         self.sell()
         page = self.number(
@@ -265,6 +269,7 @@ class BadNewsTests(TodaysStanding):
         self.assertEqual(json.loads(proof)["mediaType"], "application/vnd.drec.proof.v11+json")
         self.assertHas(self.today(self.write("late.json", proof)), standing="faulty", recalledKilowattHours=1_500)
 
+    @pytest.mark.slow
     def test_a_proof_is_compared_with_today(self):
         self.sell()
         series = self.sold.removesuffix("1..1000")
@@ -362,6 +367,7 @@ class BadNewsTests(TodaysStanding):
         download.value.save_as(self.path(name))
         return self.path(name)
 
+    @pytest.mark.slow
     def test_four_clicks_lead_from_the_notice_to_a_renewed_report(self):
         for mark, page in self.small_and_large():
             self.sell()

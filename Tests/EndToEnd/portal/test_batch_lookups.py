@@ -146,6 +146,7 @@ class BatchLookupTests(PortalNetwork):
         # Finding the zone takes two pages of devices, and their latest readings.
         self.assertLessEqual(requests(""), 2 * once + 3)
 
+    @pytest.mark.slow
     def test_a_shared_file_finds_its_clients_and_marks_the_one_with_refused_rows(self):
         aggregator, keys = self.register("aggregator")
         clients = []

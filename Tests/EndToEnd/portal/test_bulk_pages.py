@@ -98,6 +98,7 @@ class BulkPageTests(PortalNetwork):
         self.assertIn("Issue all released readings", owner.ask("GET", "/my/reviews")[2])
         self.assertIn("The certificates of 2 entries are issued", owner.ask("POST", "/my/reviews", {"do": "mint"})[2])
 
+    @pytest.mark.slow
     def test_one_accounts_job_does_not_hold_up_anothers(self):
         people, jobs = [], []
         for name in "slow", "quick":

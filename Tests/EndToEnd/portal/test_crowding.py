@@ -11,6 +11,7 @@ from harness.processes import PATIENCE
 from harness.settings import ROOT
 
 
+@pytest.mark.large
 @pytest.mark.heavy
 def test_every_page_and_upload_of_an_honest_account_succeeds():
     script = pathlib.Path(ROOT, "Network", "Benchmarks", "measure_crowding.py")

@@ -13,6 +13,7 @@ import urllib.request
 
 import playwright.sync_api
 
+import pytest
 from harness.event_listener import Listener
 from harness.processes import PATIENCE
 from harness.running_network import RunningNetwork
@@ -66,6 +67,7 @@ class Proxy:
 
 @unittest.skipUnless(CHROMIUM, "there is no Chromium")
 class EventSourceTests(RunningNetwork):
+    @pytest.mark.slow
     def test_the_pages_lines_outlive_what_ends_an_event_source(self):
         with open(PAGE, encoding="utf-8") as file:
             lines, = re.findall(r"```javascript\n(.*?)```", file.read(), re.DOTALL)

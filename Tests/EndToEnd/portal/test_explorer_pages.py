@@ -269,6 +269,7 @@ class ExplorerPageTests(RunningNetwork):
             processes.run(["pdftoppm", "-r", "80", "-png", "-singlefile", path,
                            os.path.join(PICTURES, "statement-pdf")], check=True)
 
+    @pytest.mark.slow
     @needs("pdfinfo")
     def test_long_names_stay_on_their_sheet_and_in_their_columns(self):
         """As wide as they may be, and more marks than a letter has."""

@@ -143,6 +143,7 @@ class FarNumberTests(FarNetwork):
         self.assertEqual(samples, {})
         self.await_notices()
 
+    @pytest.mark.slow
     def test_cells_and_options_of_uploads(self):
         def table(row):
             lines = [row.keys(), *(far.values() for far in far_values(row))]

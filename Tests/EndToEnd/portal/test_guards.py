@@ -179,6 +179,7 @@ class AccessTests(GuardCase):
         self.assertEqual(ann.ask("POST", "/my/people", {**hidden(page), "password": PASSWORD})[0], 409)
         self.assertTrue(ann.token("second"))
 
+    @pytest.mark.slow
     def test_expired_invitations_make_room_for_new_keys(self):
         account, _, ann = self.company("full")
         for number in range(30):

@@ -245,6 +245,7 @@ class InboxTests(unittest.TestCase):
         self.assertEqual([len(portal.recorded(device)) for device in (roof, lamp)], [2, 2])
         self.assertNowhere("Odhiambo", "Wanjiru", "Achieng", "MPESA-PRIVATE")
 
+    @pytest.mark.slow
     def test_an_owner_creates_inboxes_and_links_a_counter_in_a_browser(self):
         portal, cluster = self.portal, self.portal.site
         device, energy = portal.device("Clinic"), portal.sunshine(8)

@@ -133,6 +133,7 @@ class PortalJourney(IRECJourney):
         self.look(self.visit("acme", f"/my/sales/{sale}"), "sale")
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not CHROMIUM, reason="needs Chromium")
 def test_the_journey_in_the_browser():
     with playwright.sync_api.sync_playwright() as driver:
@@ -145,6 +146,7 @@ def test_the_journey_in_the_browser():
         statement.look("irec-statement")
 
 
+@pytest.mark.slow
 def test_refusals_suspensions_and_cancellations():
     story = IRECJourney(*found())
     story.the_owner_sets_up()

@@ -206,6 +206,7 @@ class ListTests(RunningNetwork):
 
 
 @unittest.skipUnless(CHROMIUM, "there is no Chromium")
+@pytest.mark.slow
 class ListPageTests(ListTests):
     # The parent's tests are its own.
     for name in [name for name in dir(ListTests) if name.startswith("test_")]:
@@ -238,7 +239,6 @@ class ListPageTests(ListTests):
         page.goto(self.home + address)
         return page
 
-    @pytest.mark.slow
     def test_everybody_can_use_them(self):
         axe = Axe()
         for width, scheme in SHAPES:

@@ -5,6 +5,7 @@ correction.
 import datetime
 import re
 
+import pytest
 from harness import far_numbers, processes
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
@@ -13,6 +14,7 @@ from harness.portal_client import PortalNetwork
 class PortalMarketTests(PortalNetwork):
     trial_because = "readings with fixed dates"
 
+    @pytest.mark.slow
     def test_a_schools_month(self):
         owner, school = self.register("developer")
         buyer, acme = self.register("buyer")

@@ -56,6 +56,7 @@ def call(person, token, path, **body):
     return json.loads(text)
 
 
+@pytest.mark.slow
 def test_invoices_earnings_and_claims_outlast_the_only_member_that_could_read_them(site):
     lost, other, *rest = site.network.authorities
     other.stop()

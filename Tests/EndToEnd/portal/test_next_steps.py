@@ -182,6 +182,7 @@ def sell(owner, buyer):
     owner.sees("EUR 50.00")
 
 
+@pytest.mark.slow
 def test_from_applying_to_earnings(network, browser):
     member, auditor, buyer = (joined(browser, network, kind) for kind in ("member", "auditor", "buyer"))
     owner = NewUser(browser, network)

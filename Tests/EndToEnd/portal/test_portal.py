@@ -99,6 +99,7 @@ class PortalGuardTests(PortalNetwork):
         answer = bob.ask("POST", "/my/login", {"login": "bob", "password": PASSWORD})
         self.assertEqual(answer[0], 401)
 
+    @pytest.mark.slow
     def test_a_job_outlives_its_browser_and_its_node_and_counts_nothing_twice(self):
         ann = Client(self.port)
         ann.join(self.invite("Joe", self.developer), "joe")
@@ -419,6 +420,7 @@ class PortalWalkTests(PortalWalk):
         page.click("text=what you hold")
         self.assertIn("2024", page.inner_text("table"))
 
+    @pytest.mark.slow
     def test_the_only_administrator_has_lost_the_password(self):
         for mark, page in self.small_and_large():
             account, code = self.open_account(page, f"abel-{mark}")
@@ -433,6 +435,7 @@ class PortalWalkTests(PortalWalk):
             page.click("text=It is on paper")
             self.assertIn("steps done", page.inner_text("main"))
 
+    @pytest.mark.slow
     def test_the_initiative_approves_an_aggregator_and_sets_a_yield(self):
         for mark, page in self.small_and_large():
             self.drec("account", "register", "--kind", "aggregator", "--name", f"Agents {mark}",

@@ -25,6 +25,7 @@ class RecallWalkTests(PortalWalk):
         self.assertIn(consequence, page.inner_text("main"))
         page.click(f"main button:has-text('{confirmation}')")
 
+    @pytest.mark.slow
     def test_approved_energy_is_recalled_and_replaced(self):
         first, opener = self.register("auditor")
         second, confirmer = self.register("auditor")

@@ -193,6 +193,7 @@ def test_a_token_redeems_once_restates_and_rebuilds_a_lost_claim(site):
     assert "This report is out of date" not in program.user.ask("GET", f"/my/reports/{first['id']}")[2]
 
 
+@pytest.mark.slow
 def test_a_second_file_without_names_is_added_once_however_often_it_is_planned(site):
     program = Program(site, site.signer, "acme")
 

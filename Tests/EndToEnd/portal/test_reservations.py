@@ -10,6 +10,7 @@ import re
 import unittest
 import urllib.parse
 
+import pytest
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD
 from harness.processes import PATIENCE
@@ -63,6 +64,7 @@ class ReservationWalkTests(PortalWalk):
         self.assertEqual((sum(source["shareWattHours"] for source in sources),
                           len({source["device"] for source in sources})), (50_000, 2))
 
+    @pytest.mark.slow
     def test_a_buyer_secures_energy_and_uses_it(self):
         year = datetime.date.today().year
         second, third = (self.register("developer")[1] for _ in range(2))

@@ -6,6 +6,7 @@ import datetime
 import json
 import unittest
 
+import pytest
 from harness.portal_browser import PortalWalk
 from harness.portal_client import PASSWORD
 from harness.settings import CHROMIUM
@@ -20,6 +21,7 @@ class ReviewWalkTests(PortalWalk):
         self.fill(page, login=name.lower(), password=PASSWORD)
         page.click("text=Begin")
 
+    @pytest.mark.slow
     def test_a_household_and_a_reviewer(self):
         _, auditor = self.register("auditor")
         for mark, page in self.small_and_large():

@@ -121,6 +121,7 @@ class SaleKillTests(KillSteps):
 
         self.at_every_step(lambda step: site.act("sale-request", body, f"request-{step}"), check, 4)
 
+    @pytest.mark.slow
     def test_an_admission_ends_with_one_account_one_case_and_its_review(self):
         site, form = self.site, {"choice": "accept", "verified": "yes", "sure": "yes"}
         site.node.kill()

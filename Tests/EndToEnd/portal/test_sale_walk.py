@@ -171,6 +171,7 @@ def has_on_disk(node, text):
     return any(text.encode() in file.read_bytes() for file in pathlib.Path(node.directory).rglob("*") if file.is_file())
 
 
+@pytest.mark.slow
 def test_a_sale_survives_a_kill_after_every_step_and_the_loss_of_a_member(network, browser):
     north, south, *others = network.nodes
     initiative = ["--key", f"{network.directory}/keys/initiative.key", "--account", "A1"]

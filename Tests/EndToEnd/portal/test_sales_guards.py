@@ -9,6 +9,7 @@ import io
 import json
 import re
 
+import pytest
 from harness.page_text import words
 from harness.portal_client import PASSWORD, Client, PortalNetwork
 from harness.processes import poll
@@ -102,6 +103,7 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         notices = self.notices(sell, "requestReceived", "salePaid") + self.notices(buy, "saleOpened", "saleDelivered")
         self.assertNotRegex(notices, r"\b(873\.?46|436\.?73|KCB|Hafenstrasse|EUR)\b")
 
+    @pytest.mark.slow
     def test_administrators_tokens_dispute_suspend_and_decide_and_both_parties_see_why(self):
         (seller, device, page), (_, buyer) = self.shop(), self.register("buyer")
         owner, customer, judge = (self.user(signer) for signer in (seller, buyer, self.initiative))
@@ -257,6 +259,7 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         user.ask("POST", "/my/keys", hidden_fields(user.ask("GET", "/my/keys")[2], "account-veto"))
         self.assertNotIn(keys[1], json.dumps(self.ask(f"/v1/accounts/{account}")))
 
+    @pytest.mark.slow
     def test_an_invoice_form_forgets_the_bank_of_a_former_sponsor(self):
         seller, _, page = self.shop(sponsor=self.aggregator)
         self.drec("account", "delegation", "set", "A2", "--roles", "trading", *seller)

@@ -94,6 +94,7 @@ class ScreenWalkTests(PortalWalk):
             self.assertNotIn("straight line", page.content())
             self.assertEqual(page.goto(papers.rpartition("/papers")[0] + "/screen").status, 403)
 
+    @pytest.mark.slow
     def test_an_inspection_leads_from_a_missing_device_to_its_recall(self):
         for mark, page in self.small_and_large():
             _, auditor = self.register("auditor")

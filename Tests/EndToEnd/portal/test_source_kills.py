@@ -3,11 +3,13 @@
 import contextlib
 import itertools
 
+import pytest
 from harness.connected_portal import ConnectedPortal
 from harness.kill_steps import CUT_OFF, KillSteps
 
 
 class SourceKillTests(KillSteps):
+    @pytest.mark.slow
     def test_new_days_and_a_correction_are_recorded_once(self):
         portal = ConnectedPortal(self.site)
         portal.move_to(portal.ago(-1))

@@ -46,6 +46,7 @@ class SourcePageTests(unittest.TestCase):
         site.energy |= {self.portal.ago(day): None for day in (2, 3, 4, 5)}
         return site
 
+    @pytest.mark.slow
     def test_an_owner_connects_links_previews_and_confirms_in_a_browser(self):
         portal, cluster, cloud = self.portal, self.portal.site, self.portal.clouds["huawei"]
         site = self.plant(cloud, 30)
@@ -92,6 +93,7 @@ class SourcePageTests(unittest.TestCase):
             user.awaits("Replace the readings", source.path)
             user.look("source-paused")
 
+    @pytest.mark.slow
     def test_each_vendor_delivers_its_energy_and_no_secret_is_shown_or_stored(self):
         portal, shown = self.portal, ""
         for cloud in portal.clouds.values():

@@ -21,6 +21,7 @@ VALUES = {"deed": "use", "amount": "4", "beneficiary": "Blue Lake", "location": 
           "purpose": "Scope 2 report", "period": "2025"}
 
 
+@pytest.mark.slow
 class StalledPortalTests(unittest.TestCase):
     def setUp(self):
         folder = processes.folder("drec-stalled-")

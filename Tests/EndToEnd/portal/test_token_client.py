@@ -9,6 +9,7 @@ import time
 
 import openapi_spec_validator
 
+import pytest
 from harness import generated_client, processes
 from harness.portal_client import Client, PortalNetwork
 
@@ -56,6 +57,7 @@ class TokenClient(PortalNetwork):
             commissioning_date="2020-01-01", device_description="Rooftop Solar", off_taker="School")
         self.assertEqual(self.upload("register_devices", account, self.models.DeviceTable([row])).recorded, 1)
 
+    @pytest.mark.slow
     def test_only_the_portal_describes_token_routes(self):
         openapi_spec_validator.validate(self.document)
         self.assertNotIn("WARNING", self.output)

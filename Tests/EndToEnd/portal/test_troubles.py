@@ -54,6 +54,7 @@ def prometheus(site):
         processes.end(server)
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("prometheus"), reason="there is no Prometheus")
 def test_mail_a_source_a_lost_key_and_an_old_backup_raise_alerts(site):
     folder = pathlib.Path(site.node.directory)

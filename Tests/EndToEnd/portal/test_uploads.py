@@ -72,6 +72,7 @@ class UploadTests(UploadCase):
         self.confirm(wanjiru, self.review(wanjiru, url + "?time-zone=Africa/Nairobi"))
         self.assertEqual(self.active(account), 56)
 
+    @pytest.mark.slow
     def test_the_devices_zone_is_the_default_unless_their_days_are_in_utc(self):
         proposal = re.compile(r'href="([^"]*time-zone=UTC[^"]*)"')
         for login, accepts, end in (("zawadi", True, "2024-03-01T21:00"), ("baraka", False, "2024-03-02T00:00")):
@@ -91,6 +92,7 @@ class UploadTests(UploadCase):
         _, person = self.developer_with_roof("imani")
         self.assertNotRegex(self.review(person, person.upload(stated)[1]), proposal)
 
+    @pytest.mark.slow
     def test_a_remembered_zone_yields_to_that_of_other_devices(self):
         account, owner = self.register("developer")
         sites = {"maipu": ("CHL", "-33.51", "-70.76", 3), "bali": ("IDN", "-8.65", "115.22", 16)}
@@ -181,6 +183,7 @@ class UploadTests(UploadCase):
         self.assertIn("1 earlier reading was withdrawn", self.confirm(cy, page))
         self.assertEqual(self.active(account), 75)
 
+    @pytest.mark.slow
     def test_one_file_serves_the_clients_that_delegated(self):
         aggregator, keys = self.register("aggregator")
         one, _ = self.client_of(aggregator, "metering", "north", "roof")

@@ -15,6 +15,7 @@ import zipfile
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import sync_playwright
 
+import pytest
 import proof_pieces
 import verify_report
 from harness.browser_reports import choose_file
@@ -174,6 +175,7 @@ class ReportPageTests(ClaimNetwork):
                   *self.registrar)
         assert_verdict("outOfDate")
 
+    @pytest.mark.slow
     def test_caveats_come_first_and_each_outcome_is_accessible(self):
         self.redeem_by_hand(f"{self.school()}-1")
         earlier = self.claim(nairobi(3000))["claim"]
@@ -241,6 +243,7 @@ class ReportPageTests(ClaimNetwork):
         self.assertEqual(fractions, sorted(fractions))
         self.assertEqual((round(fractions[0]), fractions[-1]), (0, 1))
 
+    @pytest.mark.slow
     def test_the_language_changes_the_display_but_not_the_verdict(self):
         self.open("fr")
         self.assertTrue(self.choose(zipped(self.valid))["holds"])
