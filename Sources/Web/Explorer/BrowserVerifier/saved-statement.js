@@ -74,9 +74,10 @@ async function furtherFacts(page, account, sources, replayOf) {
     if (replay?.account && replay.subject.id === account) {
       facts.name = replay.account.legalName;
     } else {
-      need(replay?.revisions?.length > 0 && replay.revisions.every((one) => devices.has(one.number)),
+      const revisions = replay?.revisions ?? [];
+      need(revisions.length > 0 && revisions.every(({ number }) => devices.has(number)),
         "the proof of its redeemer or of its devices does not hold");
-      facts.revisions = replay.revisions;
+      facts.revisions = revisions;
     }
   }
   return facts;

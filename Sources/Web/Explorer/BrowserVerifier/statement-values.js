@@ -264,11 +264,12 @@ export function allSources(statement, readings) {
  * @returns {Record<string, string>}
  */
 export function statementValues(formats, proved) {
-  const { statement, redemption, sources, network, genesis, page, script, name, revisions } = proved;
+  const { statement, redemption, sources, network, genesis, page, script, name } = proved;
   const { entry, account, beneficiary, purpose, location, start, end } = redemption;
   const devices = [...new Set(sources.map((one) => `D${one.device}`))];
-  const described = [...new Set(revisions.map(({ number }) => number))].map((number) =>
-    revisions.filter((one) => one.number === number).map((one) => descriptionPattern(formats, one)));
+  const described = [...new Set(proved.revisions.map(({ number }) => number))].map((number) =>
+    proved.revisions.filter((one) => one.number === number)
+      .map((one) => descriptionPattern(formats, one)));
   const noted = notedAmounts(statement);
   const redeemed = statement.steps.find((step) => step.entry === entry)?.time;
   const kind = /^(Contribution|Electricity consumption) claim:[0-9a-f]{64}$/.exec(purpose)?.[1];
