@@ -142,8 +142,10 @@ def test_the_journey_in_the_browser():
         redemption = journey.node.get("/v1/redemptions")["items"][0]["entry"]
         statement = journey.users["beta"]
         statement.page.goto(f"http://127.0.0.1:{journey.node.port}/redemptions/{redemption}")
-        statement.sees("HOMES", "R-77")
+        statement.sees("R-77")
         statement.look("irec-statement")
+        statement.page.goto(statement.page.url + "/history")
+        statement.sees("HOMES", "R-77")
 
 
 @pytest.mark.slow
