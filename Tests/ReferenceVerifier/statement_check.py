@@ -188,7 +188,7 @@ def values_of(page, proof, formats):
         "beneficiary": literal(redeem["beneficiary"]), "location": formats.country(redeem["location"]),
         "period": formats.period(redeem["period_start"], redeem["period_end"] - 1),
         "start": formats.moment(redeem["period_start"]), "end": formats.moment(redeem["period_end"]),
-        "redeemed": formats.moment(entry["receipt"]["time"]) if proof.has_history else ANYTHING,
+        "redeemed": formats.moment(entry["receipt"]["time"]),
         "kWh": formats.number(total), "MWh": formats.thousandths(total), "network": literal(proof.name),
         "genesis": proof.network.hex(), **reading_values(proof, summary, formats, is_current),
         **project_values(proof, summary, formats, is_current),

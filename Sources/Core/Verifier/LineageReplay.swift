@@ -141,12 +141,13 @@ struct LineageReplay {
     private mutating func note(redemption index: UInt64) throws(ProofFailure) {
         let entry = LogIndex(index)
         guard !statement.redemptions.contains(where: { $0.entry == entry }) else { return }
-        guard let body = entries[index]?.body, case .redeem(let action) = body.action else {
+        guard let proven = entries[index], case .redeem(let action) = proven.body.action else {
             throw ProofFailure(.lineage, "entry #\(index) is not a redemption")
         }
         statement.redemptions.append(
             ProofStatement.Redemption(
-                entry: entry, account: AccountID(body.account),
+                entry: entry, time: Timestamp(proven.receipt.time),
+                account: AccountID(proven.body.account),
                 beneficiary: action.beneficiary, location: action.location,
                 purpose: action.purpose, start: Timestamp(action.periodStart),
                 end: Timestamp(action.periodEnd),

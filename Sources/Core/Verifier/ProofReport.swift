@@ -105,6 +105,7 @@ package struct ProofStatement: Sendable {
     /// For whom D-RECs were redeemed, and for what.
     package struct Redemption: Sendable, Equatable {
         package let entry: LogIndex
+        package let time: Timestamp
         package let account: AccountID
         package let beneficiary: String
         package let location: String

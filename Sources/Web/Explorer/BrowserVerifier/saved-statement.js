@@ -127,6 +127,7 @@ export async function pageFindings(run, statement, replayOf) {
     await comparePage(wording, {
       statement, redemption, sources, network: genesis.name, page, script,
       genesis: hex(genesis.network),
+      time: replay.redemptions.find(({ index }) => index === BigInt(redemption.entry)).receipt.time,
       ...await furtherFacts(page, redemption.account, sources, replayOf),
     });
     return { warning: page.warning };

@@ -259,8 +259,8 @@ export function allSources(statement, readings) {
 /**
  * @param {object} formats
  * @param {{statement: object, redemption: object, sources: object[], network: string,
- *   genesis: string, page: object, script: string, name: string, revisions: object[]}} proved
- *   `name` is the redeemer's legal name, and empty unless the page proves it.
+ *   genesis: string, page: object, script: string, name: string, revisions: object[],
+ *   time: bigint}} proved `name` is the redeemer's legal name, and empty unless the page proves it.
  * @returns {Record<string, string>}
  */
 export function statementValues(formats, proved) {
@@ -271,7 +271,6 @@ export function statementValues(formats, proved) {
     proved.revisions.filter((one) => one.number === number)
       .map((one) => descriptionPattern(formats, one)));
   const noted = notedAmounts(statement);
-  const redeemed = statement.steps.find((step) => step.entry === entry)?.time;
   const kind = /^(Contribution|Electricity consumption) claim:[0-9a-f]{64}$/.exec(purpose)?.[1];
   const isCurrent = page.statedChecksum !== undefined;
   const values = {
@@ -286,7 +285,7 @@ export function statementValues(formats, proved) {
     period: periodPattern(
       formats, calendarDay(secondsOfTime(start)), calendarDay(secondsOfTime(end) - 1n)),
     start: momentPattern(formats, start), end: momentPattern(formats, end),
-    redeemed: redeemed ? momentPattern(formats, redeemed) : ANY_VALUE,
+    redeemed: momentPattern(formats, timeText(proved.time)),
     kWh: numberPattern(formats, statement.kilowattHours),
     MWh: thousandthsPattern(formats, BigInt(statement.kilowattHours)),
     generated: generatedPattern(formats, sources, isCurrent),

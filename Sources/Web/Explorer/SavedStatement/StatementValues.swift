@@ -21,7 +21,6 @@ struct StatementValues {
 
     var all: [String: String] {
         let last: Timestamp = .init(max(redemption.end.rawValue, 1) - 1)
-        let redeemed: Timestamp? = statement.steps.first { $0.entry == redemption.entry }?.time
         let provedName: String? = name.isEmpty ? nil : Formats.literal(name)
         var values: [String: String] = [
             "entry": String(redemption.entry.rawValue), "account": redemption.account.description,
@@ -29,7 +28,7 @@ struct StatementValues {
             "location": formats.country(redemption.location),
             "period": formats.period(CivilDay(redemption.start), CivilDay(last)),
             "start": formats.moment(redemption.start), "end": formats.moment(redemption.end),
-            "redeemed": redeemed.map(formats.moment) ?? Self.anything,
+            "redeemed": formats.moment(redemption.time),
             "kWh": formats.number(statement.kilowattHours),
             "MWh": formats.thousandths(statement.kilowattHours),
             "origins": origins, "years": years, "grade": grade, "generated": generated,
